@@ -5,6 +5,7 @@ pub mod cluster;
 pub mod copy_button;
 pub mod dialog;
 pub mod field_list;
+pub mod footer;
 pub mod header;
 pub mod inline_code;
 pub mod inspector;

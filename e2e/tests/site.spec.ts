@@ -1,5 +1,6 @@
 // The site as a whole: its routes, header, stored preferences and start-up errors.
 import { expectAccessible } from "../helpers/axe";
+import { LAB } from "../helpers/lab";
 import { expect, fits, open, ready, test } from "../helpers/page";
 
 test("every released route is a file, and there is no fallback page", async ({ request }) => {
@@ -41,6 +42,28 @@ test("language and theme are stored in the released format and apply to every pa
   await page.goto("./evidence/#limits");
   await expect(page).toHaveURL(/evidence\/zh\/#limits$/);
   await expect(page.locator("html")).toHaveAttribute("data-theme", "dark");
+});
+
+test("every page ends with the trademark line, and no widget does @phone", async ({ page }) => {
+  const footer = page.getByRole("contentinfo");
+  for (const path of ["embed.html?v=1", "lessons/en/five-states/?embed"]) {
+    await open(page, path);
+    await expect(page.getByText("Apache Kafka®")).toBeHidden();
+  }
+
+  for (const path of ["", "lessons/en/", "lessons/en/five-states/", "check/en/", "import/en/", "evidence/en/", "gallery/en/", LAB]) {
+    await open(page, path);
+    await expect(footer, path).toContainText(/Apache Kafka®.*not affiliated/);
+    // A trial click fails if a bar covers the link.
+    await page.evaluate(() => scrollTo(0, document.documentElement.scrollHeight));
+    await footer.getByRole("link").click({ trial: true });
+    expect(await footer.getByRole("link").evaluate((link: HTMLAnchorElement) => link.href)).toBe(`${test.info().project.use.baseURL}notices.txt`);
+  }
+
+  await page.getByRole("button", { name: "language and theme" }).click();
+  await page.getByRole("link", { name: "한국어" }).click();
+  await footer.getByRole("link", { name: "고지 및 라이선스" }).click();
+  await expect(page.locator("body")).toContainText(/not affiliated with.*Apache License/s);
 });
 
 test("a failed download is reported, with a way to retry", async ({ page, watched }) => {

@@ -1,5 +1,6 @@
 //! The HTML document around a static page.
 
+use highwater::components::footer::Footer;
 use highwater::components::header::Header;
 use highwater::i18n::use_text;
 use highwater::route::Route;
@@ -100,6 +101,7 @@ pub fn Document(
             <body>
                 {(!embedded).then(|| view! { <div id="header"><Header /></div> })}
                 <div id="app">{children()}</div>
+                {(!embedded).then(|| view! { <div id="footer"><Footer /></div> })}
                 {shell.live_reload.map(|script| view! { <script inner_html=script></script> })}
             </body>
         </html>

@@ -2,6 +2,7 @@
 //! the language.
 
 use anyhow::Result;
+use highwater::components::footer::Footer;
 use highwater::components::header::Header;
 use highwater::pages::lab::LabPage;
 use highwater::route::Route;
@@ -26,6 +27,7 @@ pub fn write(site: &Site) -> Result<()> {
             view! {
                 <div id="header"><Header /></div>
                 <div id="app"><FirstScreen /></div>
+                <div id="footer"><Footer /></div>
             }
         });
         view! { <template lang=locale.tag() inner_html=html></template> }
