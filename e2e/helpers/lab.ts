@@ -16,10 +16,11 @@ export async function showDetails(page: Page, name: string) {
   await page.getByRole("radio", { name, exact: true }).check();
 }
 
+export const frontAnswer = (page: Page) => page.getByRole("status", { name: "Answer" });
 export const frontCharts = (page: Page) => page.getByRole("img", { name: /^Charts/ });
-export const stepByStep = (page: Page) => page.getByRole("radio", { name: "Step by step" });
+export const storyLink = (page: Page) => page.getByRole("link", { name: "The same with three records, step by step" });
 
-/** The lab with the scenario of the front page's "Step by step". */
+/** The lab with the front page's failures and three records. */
 export const LAB = "?scenario=four-toggles&v=1";
 
 export const toggle = (page: Page, name: string, value: string) =>

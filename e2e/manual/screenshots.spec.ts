@@ -1,7 +1,7 @@
 // The manual's pictures. Each test follows the manual's instructions, and saves the picture that its title names.
 import { readFileSync } from "node:fs";
 import type { Locator, Page } from "@playwright/test";
-import { button, editor, LAB, showDetails, showTab, stepByStep, toggle, verdict } from "../helpers/lab";
+import { button, editor, frontAnswer, LAB, showDetails, showTab, storyLink, toggle, verdict } from "../helpers/lab";
 import { expect, open, ready, test } from "../helpers/page";
 import { openBuilder, snippetOf } from "../helpers/share";
 import { continueButton, sentence } from "../helpers/walkthrough";
@@ -42,14 +42,14 @@ async function openExample(page: Page, name: string) {
 picture("front-page", 800, async (page) => {
   await page.setViewportSize({ width: 1500, height: 800 });
   await open(page);
-  await expect(verdict(page)).toContainText("m9–m18 lost after their acks");
+  await expect(frontAnswer(page)).toContainText("Yes: 10 acknowledged records are lost.");
   return page;
 });
 
 picture("elr-on", 820, async (page) => {
   await open(page);
-  await toggle(page, "Eligible leader replicas (ELR)", "on").check();
-  await stepByStep(page).check();
+  await toggle(page, "Eligible leaders (ELR)", "on").check();
+  await storyLink(page).click();
   await expect(verdict(page)).toContainText("nothing lost");
   return page;
 });

@@ -3,9 +3,9 @@ import { readdirSync } from "node:fs";
 import type { FrameLocator, Page } from "@playwright/test";
 import { expect, fits, height, test, widget } from "../helpers/blog";
 import { clippedText } from "../helpers/clipping";
-import { box, button, LAB, story, timelines, verdict } from "../helpers/lab";
-import { coveredClusterText } from "../helpers/labels";
-import { open } from "../helpers/page";
+import { box, button, LAB, playhead, story, timelines, title, verdict } from "../helpers/lab";
+import { coveredClusterText, labelFaults } from "../helpers/labels";
+import { fits as fitsWindow, open } from "../helpers/page";
 
 const LOSS = "script=set_acks=1~set_client=java~900_pause-fetch_2~1.8s_pause-fetch_3~2.7s_produce~45.9s_kill_1";
 const [LAPTOP, PHONE] = [{ width: 1366, height: 650 }, { width: 390, height: 664 }];
@@ -36,17 +36,36 @@ for (const query of [LOSS, `${LOSS}&b.acks=all&lang=ko`, "scenario=crash-or-shut
   test(`nothing is cut off in the lab with ${query}`, ({ page }) => expectWholeLab(page, query));
 }
 
-test("nothing is cut off on the front page", async ({ page }) => {
+test("nothing is cut off on the front page, still or played", async ({ page }) => {
   for (const lang of LANGUAGES) {
     await open(page, `?lang=${lang}`);
-    for (const view of [0, 1]) {
-      await page.locator(".front-views").getByRole("radio").nth(view).check();
+    for (const state of ["still", "played"]) {
+      if (state === "played") {
+        await page.locator(".front-actions").getByRole("button").click();
+        await playhead(page).press("End");
+      }
       for (const size of [PHONE, LAPTOP]) {
         await page.setViewportSize(size);
-        await expectWhole(page, `${lang}, view ${view} at ${size.width} px`);
+        await expectWhole(page, `${lang}, ${state} at ${size.width} px`);
       }
     }
   }
+});
+
+test("nothing is cut off in DejaVu Sans, the widest font that a system falls back to", async ({ page }) => {
+  // Verdana is as wide, and stands in on macOS and Windows.
+  await page.addInitScript(() =>
+    addEventListener("DOMContentLoaded", () => document.documentElement.style.setProperty("--sans", '"DejaVu Sans", Verdana')),
+  );
+  await open(page);
+  await expect(title(page)).toHaveCSS("font-family", /^"DejaVu Sans"/);
+  for (const size of [PHONE, LAPTOP]) {
+    await page.setViewportSize(size);
+    await expectWhole(page, `the front page at ${size.width} px`);
+    await expect.poll(() => labelFaults(page)).toEqual([]);
+    await fitsWindow(page);
+  }
+  await expectWholeLab(page, LOSS);
 });
 
 test("the check notices a sentence in a small scroll box", async ({ page }) => {

@@ -1,5 +1,5 @@
 // What visitors see before the wasm has loaded.
-import { frontCharts, verdict } from "../helpers/lab";
+import { frontAnswer, frontCharts, storyLink } from "../helpers/lab";
 import { expect, fits, open, ready, test } from "../helpers/page";
 import { holdWasm } from "../helpers/wasm";
 
@@ -28,9 +28,9 @@ const layout = (page) =>
   );
 
 for (const [locale, word] of [
-  ["en-GB", "m9–m18 lost after their acks"],
-  ["ko-KR", "ack 받은 m9–m18 유실"],
-  ["zh-CN", "m9–m18 确认后丢失"],
+  ["en-GB", "Yes: 10 acknowledged records are lost."],
+  ["ko-KR", "네, ack 받은 레코드 10개가 유실됩니다."],
+  ["zh-CN", "会：丢失了 10 条已确认的消息。"],
 ]) {
   test.describe(locale, () => {
     test.use({ locale });
@@ -54,12 +54,12 @@ test.describe("without scripts", () => {
   test.use({ javaScriptEnabled: false });
   test("the front page has its answer and one legible drawing at every size", async ({ page }) => {
     await page.goto("./");
-    await expect(verdict(page)).toContainText("m9–m18 lost after their acks");
-    await expect(page.getByText(/^m9–m18 were acknowledged without out-of-sync broker 2/)).toBeVisible();
+    await expect(frontAnswer(page)).toContainText(/^Yes: 10 acknowledged records are lost\..*later made it the leader\.$/);
+    await expect(storyLink(page)).toHaveAttribute("href", /scenario=four-toggles&/);
     const drawing = frontCharts(page).locator("svg:visible");
-    for (const [width, height] of [[360, 640], [600, 900], [768, 1024], [1000, 700], [1366, 650], [1280, 800], [1920, 1080]]) {
+    for (const [width, height] of [[360, 640], [600, 900], [690, 900], [768, 1024], [1000, 700], [1366, 650], [1280, 800], [1920, 1080]]) {
       await page.setViewportSize({ width, height });
-      await expect(drawing).toContainText(/leads without 10 acked records.*Producer acks.*Follower HW lag.*Consumer visibility/);
+      await expect(drawing).toContainText(/Producer acks.*Follower HW lag.*Consumer visibility/);
       expect(await drawing.evaluate((svg: SVGSVGElement) => svg.getScreenCTM()?.a), `the scale at ${width} px`).toBeGreaterThan(0.88);
       await fits(page);
     }

@@ -1,13 +1,15 @@
-// The front page and its puzzles.
+// The front page and its puzzle.
 import type { Page } from "@playwright/test";
-import { expectAccessible } from "../helpers/axe";
-import { box, button, frontCharts, paste, presentCause, stepByStep, story, toggle, verdict } from "../helpers/lab";
+import { expectAccessible, expectContrast } from "../helpers/axe";
+import { box, button, frontAnswer, frontCharts, paste, presentCause, story, storyLink, toggle, verdict } from "../helpers/lab";
 import { labelFaults } from "../helpers/labels";
 import { expect, fits, open, ready, test } from "../helpers/page";
 
-const ELR = "Eligible leader replicas (ELR)";
+const ELR = "Eligible leaders (ELR)";
 const [DESKTOP, LAPTOP, PHONE] = [{ width: 1440, height: 900 }, { width: 1366, height: 650 }, { width: 390, height: 664 }];
-const lessonLink = (page: Page) => page.getByRole("link", { name: "Learn it in ten minutes" }).first();
+const WHOLE = { ratio: 0.99 };
+const lessonLink = (page: Page) => page.getByRole("link", { name: "Learn it in ten minutes" });
+const figure = (page: Page) => page.getByRole("group", { name: "Replay of the run" });
 
 /** Counts the words in the window, including numbers and the names of records. */
 const wordsInView = (page: Page) =>
@@ -24,171 +26,132 @@ const wordsInView = (page: Page) =>
     return count;
   });
 
-test("the first screen has at most 370 words", async ({ page }) => {
-  await page.setViewportSize(DESKTOP);
+async function expectQuestionAndAnswer(page: Page) {
+  await expect(page.getByRole("heading", { level: 1, name: "Can Kafka lose a record with acks=all?" })).toBeInViewport(WHOLE);
+  await expect(frontAnswer(page)).toContainText(/^Yes: 10 acknowledged records are lost\.acks=all waits only/);
+  for (const part of [lessonLink(page), frontAnswer(page), toggle(page, ELR, "on")]) await expect(part).toBeInViewport(WHOLE);
+  await expect(page.getByRole("link", { name: "What if my cluster fails?" })).not.toBeInViewport();
+  await expect(verdict(page)).toHaveCount(0);
+  await fits(page);
+}
+
+test("the first screen has the question, the answer and the whole charts, in at most 190 words", async ({ page }) => {
+  await open(page, "?utm_source=chat");
+  for (const size of [DESKTOP, LAPTOP]) {
+    await page.setViewportSize(size);
+    await expectQuestionAndAnswer(page);
+    await expect(frontCharts(page).locator("svg:visible")).toContainText("Consumer visibility");
+    await expect(frontCharts(page)).toBeInViewport(WHOLE);
+    const words = await wordsInView(page);
+    expect(words).toBeGreaterThan(100);
+    expect(words, `at ${size.width} px`).toBeLessThanOrEqual(190);
+  }
+  await expectAccessible(page);
+  await page.emulateMedia({ colorScheme: "dark" });
+  await expectContrast(page);
+});
+
+test("a phone's first screen has the answer, the toggles in two rows and the first chart @mobile", async ({ page }) => {
+  await page.setViewportSize(PHONE);
+  await open(page, "?theme=dark");
+  await expect(page.locator("html")).toHaveAttribute("data-theme", "dark");
+  await expectQuestionAndAnswer(page);
+
+  const tops = await page.getByRole("main").getByRole("radiogroup").evaluateAll((all) => all.map((it) => it.getBoundingClientRect().top));
+  expect(new Set(tops).size).toBe(2);
+  // The first chart ends where the second begins.
+  expect((await box(frontCharts(page).getByText("Follower HW lag", { exact: true }))).y).toBeLessThanOrEqual(PHONE.height);
+  await expectAccessible(page);
+});
+
+test("the keyboard flips the toggles, and the box gives each result", async ({ page }) => {
   await open(page);
-  const words = await wordsInView(page);
-  expect(words).toBeGreaterThan(100);
-  expect(words).toBeLessThanOrEqual(370);
+  await toggle(page, "min.insync.replicas", "2").press("ArrowRight");
+  await expect(frontAnswer(page)).toContainText(/^0 records are lost\.The cost: writes stop for 28.5\ss instead of 15.5\ss/);
+  await expect(frontCharts(page)).not.toContainText("lost");
+  await expect(page.getByText("too few healthy replicas for min.insync.replicas=3")).toBeInViewport();
+  await expectAccessible(page);
+
+  await page.keyboard.press("ArrowLeft");
+  await expect(frontAnswer(page)).toContainText("Yes: 10");
+  await expect(page.locator(".front-cause")).toHaveCount(0);
+
+  await toggle(page, "acks", "all").press("ArrowLeft");
+  await expect(frontAnswer(page)).toContainText(/^20 acknowledged records are lost\.The same 10 are lost, and 10 more/);
+  await page.keyboard.press("ArrowRight");
+
+  await toggle(page, ELR, "off").press("ArrowRight");
+  await expect(frontAnswer(page)).toContainText(/^0 records are lost\.Solved/);
+  await expectContrast(page);
+
+  for (const name of ["Play it", "Break a running cluster", "The same with three records, step by step"]) {
+    await page.keyboard.press("Tab");
+    await expect(page.locator(":focus")).toHaveAccessibleName(name);
+  }
+  await page.keyboard.press("Enter");
+  await expect(story(page)).toBeVisible();
+  await expect(toggle(page, "ELR", "on")).toBeChecked();
+  await expect(verdict(page)).toContainText("nothing lost");
 });
 
 for (const screen of ["on a laptop", "@mobile"]) {
-  test(`the first screen has the puzzle, the answer and the charts, but no hint ${screen}`, async ({ page, isMobile }) => {
-    await page.setViewportSize(isMobile ? PHONE : LAPTOP);
-    await open(page, "?utm_source=chat&theme=dark");
-    for (const part of [
-      page.getByRole("heading", { level: 1, name: "Can Kafka lose a record with acks=all?" }),
-      page.getByRole("link", { name: "Break a running cluster" }),
-      toggle(page, ELR, "on"),
-      page.getByText("Change one setting to save m9–m18."),
-      verdict(page).getByText("m9–m18 lost after their acks"),
-      // That label is the last row of the strips.
-      isMobile ? frontCharts(page).getByText("leads without 10 acked records") : frontCharts(page),
-    ]) {
-      await expect(part).toBeInViewport({ ratio: 0.99 });
-    }
-    await expect(verdict(page)).not.toContainText(/unclean|ELR|copies/i);
-    await expect(page.getByText(/^m9–m18 were acknowledged without out-of-sync broker 2/)).toBeVisible();
-    await expect(page.locator(".front-stage")).not.toContainText(/ELR|election is/);
-    await expect(page.locator("html")).toHaveAttribute("data-theme", "dark");
-    await fits(page);
-    await expectAccessible(page);
-  });
-
-  test(`Play it shows the present under traffic, and then the answer ${screen}`, async ({ page, isMobile }) => {
+  test(`Play it shows the one-screen figure in place of the charts ${screen}`, async ({ page, isMobile }) => {
     await page.setViewportSize(isMobile ? PHONE : LAPTOP);
     await open(page);
     const player = page.getByRole("group", { name: "Playback" });
     await button(page, "Play it").press("Enter");
-    await expect(button(player, "Pause")).toBeFocused();
-    await page.keyboard.press("Enter");
-    await expect(verdict(page).getByText("no loss")).toBeInViewport();
-    await expect(page.getByText("Change one setting")).toBeHidden();
-    await expect(presentCause(page)).toBeInViewport();
-    await expect(presentCause(page)).not.toContainText("Try crashing");
-    const charts = page.getByRole("slider", { name: /^Charts/ });
-    for (const size of isMobile ? [PHONE] : [DESKTOP, LAPTOP]) {
-      await page.setViewportSize(size);
-      await expect(async () => {
-        const { y, height } = await box(charts);
-        expect(y).toBeGreaterThan(0);
-        expect((await box(player)).y - y - height, "the room above the playback bar").toBeGreaterThanOrEqual(0);
-        expect(height).toBeGreaterThan(size.height * 0.6);
-      }).toPass({ timeout: 15_000 });
-    }
-    await expectAccessible(page);
+    await expect(figure(page)).toBeFocused();
+    await expect(frontCharts(page)).toHaveCount(0);
+    await expect(button(player, "Pause")).toBeInViewport(WHOLE);
+    await page.keyboard.press("Space");
+    await expect(button(player, "Play")).toBeVisible();
 
-    await player.getByRole("slider").press("End");
-    await expect(verdict(page)).toContainText("m9–m18 lost");
-    await expect(lessonLink(page)).toBeInViewport();
-    await toggle(page, ELR, "on").check();
-    await expect(player).toBeHidden();
-    await expect(frontCharts(page)).toContainText("ELR");
-  });
-}
-
-test("the charts define the high watermark and the LEO", async ({ page }) => {
-  await open(page);
-  for (const [term, definition] of [["high watermark", /^High watermark/i], ["LEO", /log end offset/i]] as const) {
-    await frontCharts(page).getByText(term, { exact: true }).hover();
-    await expect(page.getByRole("tooltip")).toHaveText(definition);
-    await page.keyboard.press("Escape");
-  }
-});
-
-test("the keyboard flips a toggle, whose cost is given in either view", async ({ page }) => {
-  await open(page);
-  await toggle(page, "min.insync.replicas", "2").press("ArrowRight");
-  await expect(page.getByText(/The cost: writes stop for 28.5\ss instead of 15.5\ss/)).toBeVisible();
-  await expect(frontCharts(page)).not.toContainText("lost");
-  await expect(page.getByText("too few healthy replicas for min.insync.replicas=3")).toBeInViewport();
-
-  await page.getByRole("radio", { name: "Over time" }).press("ArrowRight");
-  await expect(stepByStep(page)).toBeFocused();
-  await expect(page.getByText("m2 is refused, not saved")).toBeVisible();
-  await toggle(page, "min.insync.replicas", "3").press("ArrowLeft");
-  await expect(page.getByText("Change one setting to save m2.")).toBeVisible();
-  await expectAccessible(page);
-
-  await stepByStep(page).press("ArrowLeft");
-  await expect(page.getByText("Change one setting to save m9–m18.")).toBeVisible();
-});
-
-test("the puzzle names the price of a change, and ends with the one that has none", async ({ page }) => {
-  await open(page);
-  await stepByStep(page).check();
-  const row = await story(page).getByRole("row").filter({ hasText: "declares broker 1 dead" }).elementHandle();
-  await toggle(page, "Unclean election", "off").check();
-  await expect(page.getByText("The cost: writes and reads stay stopped. Can you keep m2 at no extra cost?")).toBeVisible();
-  expect(await row?.evaluate((element) => element.isConnected && element.textContent)).toContain("No replica can be elected");
-  await expect(page).toHaveURL(/scenario=four-toggles&unclean.leader.election.enable=false/);
-  await toggle(page, "Unclean election", "on").check();
-  await toggle(page, "min.insync.replicas", "3").check();
-  await expect(page.getByText(/^m2 is refused, not saved.*Can you keep m2/)).toBeVisible();
-  await toggle(page, "min.insync.replicas", "2").check();
-  await toggle(page, ELR, "on").check();
-  await expect(page.getByText(/^Solved/)).toBeVisible();
-  await expect(lessonLink(page)).toBeInViewport();
-  await page.getByRole("link", { name: /^Break a running cluster/ }).click();
-  await ready(page);
-  await expect(page.getByRole("switch", { name: "Keep sending" })).toBeChecked();
-});
-
-for (const screen of ["on a laptop", "@phone"]) {
-  test(`Play it shows the cluster in the answer's place, and ends with a next step ${screen}`, async ({ page, isMobile }) => {
-    await page.setViewportSize(isMobile ? PHONE : LAPTOP);
-    await open(page);
-    await stepByStep(page).check();
-    const [player, before] = [page.getByRole("group", { name: "Playback" }), await box(story(page))];
-    await button(page, "Play it").click();
-    await expect(page.getByRole("group", { name: "Cluster", exact: true })).toBeInViewport({ ratio: 0.9 });
-    await expect(verdict(page)).toBeHidden();
-    if (!isMobile) expect(await box(story(page))).toEqual(before);
-    await button(player, "Pause").click();
     await player.getByRole("slider").press("Home");
-    for (const title of ["Send m1", "Broker 2 shuts down", "Send m2"]) {
-      await button(player, "Step forward").click();
-      await expect(player).toContainText(title);
-    }
-    await expect(story(page).locator("[inert]").getByText("m3 rejected")).toBeVisible();
+    await expect(verdict(page).getByText("no loss")).toBeInViewport();
+    await expect(presentCause(page)).not.toContainText("Try crashing");
+    await expect(button(page, "Crash")).toHaveCount(0);
+    await fits(page);
     await expectAccessible(page);
-    await player.getByLabel("Speed").selectOption("8");
-    await button(player, "Play").click();
-    await expect(lessonLink(page)).toBeInViewport({ timeout: 30_000 });
-    await expect(player).toContainText("The controller declares broker 1 dead");
+
+    await button(player, "Skip to the end").click();
+    await expect(verdict(page)).toContainText("m9–m18 lost");
+    await expect(figure(page).getByRole("group", { name: "Broker 2" }).getByRole("img")).toHaveAccessibleName(/lacks 10 records/);
+
     await toggle(page, ELR, "on").check();
+    await expect(frontAnswer(page)).toContainText("Solved");
     await expect(verdict(page)).toContainText("nothing lost");
+    await expect(figure(page).getByRole("img", { name: /lacks|truncated/ })).toHaveCount(0);
+
+    await button(player, "Reset").click();
+    await expect(frontAnswer(page)).toContainText("Yes: 10");
+    await expect(button(player, "Play")).toBeVisible();
   });
 }
 
-test("a reload and Back keep the view and the toggles, while its address opens the lab", async ({ page, context }) => {
+test("a reload and Back keep the page and its toggles, while its address opens the lab", async ({ page, context }) => {
   const expectSolvedPuzzle = async () => {
     await ready(page);
-    await expect(page.getByText(/^Solved/)).toBeVisible();
+    await expect(frontAnswer(page)).toContainText("Solved");
     await expect(toggle(page, ELR, "on")).toBeChecked();
+    await expect(frontCharts(page)).toBeVisible();
   };
   await open(page);
   await toggle(page, ELR, "on").check();
   await expect(page).toHaveURL(/replicas=on/);
   await page.reload();
   await expectSolvedPuzzle();
-  await expect(frontCharts(page)).toBeVisible();
   await expect(page.getByRole("banner").getByRole("link", { name: "Lab" })).not.toHaveAttribute("aria-current");
 
-  await stepByStep(page).check();
-  await expect(page).toHaveURL(/scenario=four-toggles&/);
-  await page.reload();
-  await expectSolvedPuzzle();
-  await expect(stepByStep(page)).toBeChecked();
-  await expect(story(page)).toBeVisible();
+  for (const [link, address] of [[lessonLink(page), /lessons/], [storyLink(page), /scenario=four-toggles&/]] as const) {
+    await link.click();
+    await expect(page).toHaveURL(address);
+    await page.goBack();
+    await expectSolvedPuzzle();
+  }
 
-  await lessonLink(page).click();
-  await expect(page).toHaveURL(/lessons/);
-  await page.goBack();
-  await expectSolvedPuzzle();
-
-  await paste(page, "?scenario=state-e&v=1");
-  await expect(page).toHaveURL(/state-e/);
+  await paste(page, "?scenario=four-toggles-traffic&retries=0&v=1");
+  await expect(button(page, "Share")).toBeVisible();
+  await expect(page).toHaveURL(/retries=0/);
   await page.goBack();
   await expectSolvedPuzzle();
 
@@ -202,7 +165,32 @@ test("a reload and Back keep the view and the toggles, while its address opens t
 /** The index of the chosen value of each toggle, in all 36 combinations. */
 const COMBINATIONS = [0, 1, 2].flatMap((acks) => [0, 1, 2].flatMap((min) => [0, 1].flatMap((unclean) => [0, 1].map((elr) => [acks, min, unclean, elr]))));
 
+const choose = (page: Page, combination: number[]) =>
+  page.locator(".toggle").evaluateAll((toggles, values) => {
+    for (const [index, value] of values.entries()) toggles[index].querySelectorAll("input")[value].click();
+  }, combination);
+
+/** The place and size of everything that a flip must leave alone. */
+const fixedParts = (page: Page) =>
+  page
+    .locator(".front-title > *, .front-answer, .front-reason, .toggle :is(.term, label), .front-charts, .front-actions > *")
+    .evaluateAll((parts) => parts.map((part) => JSON.stringify(part.getBoundingClientRect())));
+
 for (const [offset, lang] of ["en", "ko", "zh"].entries()) {
+  test(`a flip moves nothing but the charts' marks and the words, in ${lang}`, async ({ page }) => {
+    await open(page, `?lang=${lang}`);
+    for (const size of [DESKTOP, LAPTOP, PHONE]) {
+      await page.setViewportSize(size);
+      await choose(page, [2, 1, 1, 0]);
+      const before = await fixedParts(page);
+      expect(before.length).toBeGreaterThan(20);
+      for (const combination of COMBINATIONS) {
+        await choose(page, combination);
+        expect(await fixedParts(page), `${combination} at ${size.width} px`).toEqual(before);
+      }
+    }
+  });
+
   const sample = COMBINATIONS.filter((_, index) => index % 13 === 4 + offset);
   const rest = COMBINATIONS.filter((combination) => !sample.includes(combination));
   for (const [name, combinations] of [["a sample of the toggles", sample], ["the other toggles @full", rest]] as const) {
@@ -210,9 +198,7 @@ for (const [offset, lang] of ["en", "ko", "zh"].entries()) {
       test.slow(combinations === rest);
       await open(page, `?lang=${lang}`);
       for (const combination of combinations) {
-        await page.locator(".toggle").evaluateAll((toggles, values) => {
-          for (const [index, value] of values.entries()) toggles[index].querySelectorAll("input")[value].click();
-        }, combination);
+        await choose(page, combination);
         for (const size of [DESKTOP, LAPTOP, PHONE]) {
           await page.setViewportSize(size);
           await expect.poll(() => labelFaults(page), `${combination} at ${size.width} px`).toEqual([]);

@@ -33,6 +33,8 @@ test("a click also edits the config step that would undo the change", async ({ p
 
 test("it gives away neither the front page's puzzle nor a question", async ({ page, site }) => {
   await open(page);
+  await button(page, "Play it").click();
+  await button(page, "Skip to the end").click();
   await expect(verdict(page)).toContainText("m9–m18 lost");
   await expect(line(page)).toBeHidden();
   await site.visit(site.lab(`question="lost"`, "?scenario=empty-disk&v=1"), COLUMN);

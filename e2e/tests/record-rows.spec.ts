@@ -30,18 +30,6 @@ test("the rows line up, count a loss, and locate the record that is pointed at @
   await expectAccessible(page);
 });
 
-test("the front page has the finished rows on its first screen, and a flip closes their gap", async ({ page }) => {
-  await open(page, "");
-  for (const name of NAMES) await expect(marks(page, name)).toBeInViewport({ ratio: 0.99 });
-  await expect(marks(page, "Broker 2")).toHaveAccessibleName(/lacks 10 records/);
-
-  await page.getByRole("radiogroup", { name: /ELR/ }).getByRole("radio", { name: "on" }).check();
-  for (const name of NAMES) {
-    await expect(marks(page, name)).not.toHaveAccessibleName(/lost|lacks|truncated/);
-    await expect(marks(page, name)).toBeInViewport({ ratio: 0.99 });
-  }
-});
-
 for (const [at, lang, name] of [["8000", "en", "Broker 2"], ["end", "ko", "브로커 3"]] as const) {
   test(`a narrow row keeps HW and LEO beside a stall or a truncation, in ${lang} @mobile`, async ({ page }) => {
     await open(page, `${LOSS.replace("at=end", `at=${at}`)}&lang=${lang}`);

@@ -1,38 +1,35 @@
 // The Story view.
 import type { Locator } from "@playwright/test";
 import { expectAccessible, expectContrast } from "../helpers/axe";
-import { box, button, LAB, stepByStep, story, timelines, toggle } from "../helpers/lab";
+import { box, button, LAB, story, timelines, toggle } from "../helpers/lab";
 import { expect, open, test } from "../helpers/page";
 
 const scene = (page, title: string) => story(page).getByRole("row").filter({ has: page.getByRole("rowheader").filter({ hasText: title }) });
 
-for (const [place, address, play] of [["the front page", "", "Play it"], ["the lab", LAB, "Play"]]) {
-  test(`playback keeps the current scene in view on ${place} @phone`, async ({ page, isMobile }) => {
-    await page.setViewportSize(isMobile ? { width: 390, height: 664 } : { width: 1366, height: 650 });
-    await open(page, address);
-    if (address !== LAB) await stepByStep(page).check();
-    const player = page.getByRole("group", { name: "Playback" });
-    const expectClear = async (row: Locator) => {
-      await expect(row).toBeInViewport({ ratio: 0.95 });
-      await expect.poll(async () => {
-        const { y, height } = await box(row);
-        return y + height - (await box(player)).y;
-      }).toBeLessThanOrEqual(1);
-    };
-    await button(page, new RegExp(`^${play}`)).first().click();
-    await button(player, /^Pause/).click();
-    await player.getByRole("slider").press("Home");
-    const current = story(page).locator("[aria-current]");
-    for (let number = 1; number < 8; number++) {
-      await button(player, "Step forward").click();
-      await expect(current.getByRole("rowheader")).toHaveText(new RegExp(`^${number}`));
-      await expectClear(current);
-    }
-    await button(player, /^Play/).click();
-    await expect(story(page).locator("[role=cell]:not([inert])").getByText("m2 lost")).toBeVisible({ timeout: 30_000 });
-    await expectClear(scene(page, "declares broker 1 dead"));
-  });
-}
+test("playback keeps the current scene in view @phone", async ({ page, isMobile }) => {
+  await page.setViewportSize(isMobile ? { width: 390, height: 664 } : { width: 1366, height: 650 });
+  await open(page, LAB);
+  const player = page.getByRole("group", { name: "Playback" });
+  const expectClear = async (row: Locator) => {
+    await expect(row).toBeInViewport({ ratio: 0.95 });
+    await expect.poll(async () => {
+      const { y, height } = await box(row);
+      return y + height - (await box(player)).y;
+    }).toBeLessThanOrEqual(1);
+  };
+  await button(page, /^Play/).first().click();
+  await button(player, /^Pause/).click();
+  await player.getByRole("slider").press("Home");
+  const current = story(page).locator("[aria-current]");
+  for (let number = 1; number < 8; number++) {
+    await button(player, "Step forward").click();
+    await expect(current.getByRole("rowheader")).toHaveText(new RegExp(`^${number}`));
+    await expectClear(current);
+  }
+  await button(player, /^Play/).click();
+  await expect(story(page).locator("[role=cell]:not([inert])").getByText("m2 lost")).toBeVisible({ timeout: 30_000 });
+  await expectClear(scene(page, "declares broker 1 dead"));
+});
 
 test("the cluster and the story share one legend", async ({ page }) => {
   await open(page, LAB);

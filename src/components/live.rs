@@ -58,7 +58,6 @@ pub fn use_present_causes(hints: &'static [Key]) -> Memo<Vec<CauseOfRun>> {
 #[component]
 pub fn PresentCause(
     /// The sentences that suggest what to try, until the first fault.
-    #[prop(optional)]
     hints: &'static [Key],
 ) -> impl IntoView {
     let text = use_text();

@@ -21,7 +21,7 @@ pub fn Toggles(
     /// Controls run B instead of run A.
     #[prop(optional)]
     b: bool,
-    /// Labels the ELR toggle with its full name instead of the abbreviation.
+    /// Labels the ELR toggle with words as well as its abbreviation.
     #[prop(optional)]
     in_full: bool,
 ) -> impl IntoView {

@@ -129,7 +129,7 @@ impl Tile {
 /// Shows the data, copies, writes or reads result of run A, and of run B during a comparison.
 /// During live play it shows the present, and what a flip has changed.
 #[component]
-pub fn AnswerTile(part: Part) -> impl IntoView {
+fn AnswerTile(part: Part) -> impl IntoView {
     let tile = Tile::new(part, use_lab().is_live.into());
     view! { <TileView tile /> }
 }

@@ -193,18 +193,13 @@ pub fn format_remedy_lines(text: &Text, prevention: &Prevention) -> Vec<String> 
 /// more send fails." A previously lost record that is now rejected or unacknowledged does not count
 /// as saved.
 pub fn describe_prevented_problem(text: &Text, problem: &Problem, costs: &[ChangeCost]) -> String {
-    describe_gain_and_costs(text, problem, main_costs(costs))
-}
-
-/// Like [`describe_prevented_problem`], but the caller chooses the costs to show.
-pub fn describe_gain_and_costs(text: &Text, problem: &Problem, costs: Vec<&ChangeCost>) -> String {
     let mut saved = problem.records().to_vec();
     let mut not_saved = Vec::new();
     let mut others = Vec::new();
-    for each in costs {
+    for each in main_costs(costs) {
         let failed = each.failed_records();
         if failed.is_empty() || !matches!(problem, Problem::Loss(_)) {
-            others.push(describe_side_effect(text, each));
+            others.push(each);
             continue;
         }
 
@@ -233,8 +228,15 @@ pub fn describe_gain_and_costs(text: &Text, problem: &Problem, costs: Vec<&Chang
         Problem::FailedSends => Some(say!(text, RemarkNoFailedSends)),
     };
 
-    let costs = (!others.is_empty()).then(|| say!(text, RemarkCosts, list = list(text, others)));
+    let costs = (!others.is_empty()).then(|| describe_costs(text, others));
     text.sentences(gain.into_iter().chain(not_saved).chain(costs))
+}
+
+/// Lists side effects in one sentence, such as "The cost: 1 more send fails."
+pub fn describe_costs<'a>(text: &Text, costs: impl IntoIterator<Item = &'a ChangeCost>) -> String {
+    let costs = costs.into_iter();
+    let costs = costs.map(|cost| describe_side_effect(text, cost));
+    say!(text, RemarkCosts, list = list(text, costs.collect()))
 }
 
 /// Describes how a change of settings altered one record's outcome or wait, although the run's

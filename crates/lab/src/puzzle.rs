@@ -1,76 +1,55 @@
-//! The front page's puzzles: find settings that prevent the loss of records without making another
+//! The front page's puzzle: find settings that prevent the loss of records without making another
 //! result worse.
+//!
+//! Its sentences are written for one scenario. The tests check them against the run of every
+//! combination of the four toggles, and [`is_open`] admits no other run.
 
 use std::sync::Arc;
 
 use highwater_core::kafka::settings::Settings;
-use highwater_i18n::arg::Arg;
-use highwater_i18n::{Text, prevention, say};
-use highwater_summary::Finding;
-use highwater_summary::prevention::{ChangeCost, Problem, Slowdown, main_costs};
+use highwater_core::scenario::Script;
+use highwater_i18n::{Locale, Text, prevention, say};
+use highwater_summary::answer::Data;
+use highwater_summary::prevention::{ChangeCost, Problem, main_costs};
+use highwater_summary::trial::SettingsChange;
 
-use crate::link::{self, Content, Playhead, View};
+use crate::link::{self, Content, FRONT_PAGE_SCENARIO_ID, View};
 use crate::session::{RunResult, Session, library, naming};
 use crate::toggle::Toggle;
 
-/// A view of the front page. Both show the same failures, each with its own scenario and puzzle.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-pub enum FrontView {
-    /// Steady traffic, in Charts.
-    #[default]
-    OverTime,
-    /// Three records, in Story.
-    StepByStep,
+/// The built-in scenario that has the puzzle's failures with three records.
+const STORY_SCENARIO_ID: &str = "four-toggles";
+
+/// Whether `session` has the puzzle's scenario, with no other change than its toggles offer.
+pub fn is_open(session: &Session) -> bool {
+    let settings = &session.scenario().settings;
+    let flipped = naming::library_entry(session)
+        .filter(|entry| entry.id == FRONT_PAGE_SCENARIO_ID)
+        .and_then(|entry| toggle_values(settings).apply(&Script::parse(entry.text).ok()?));
+
+    flipped.is_some_and(|script| script.settings() == settings)
+        && settings.min_insync_replicas as usize <= settings.replicas.len()
 }
 
-impl FrontView {
-    pub const ALL: [FrontView; 2] = [FrontView::OverTime, FrontView::StepByStep];
-
-    /// The view whose scenario is open, with any settings.
-    pub fn of(session: &Session) -> Option<FrontView> {
-        let id = naming::library_entry(session)?.id;
-        FrontView::ALL
-            .into_iter()
-            .find(|view| view.scenario_id() == id)
-    }
-
-    fn scenario_id(self) -> &'static str {
-        match self {
-            FrontView::OverTime => link::FRONT_PAGE_SCENARIO_ID,
-            FrontView::StepByStep => "four-toggles",
-        }
-    }
-
-    /// The query that opens this view with the four toggles as `settings` has them.
-    pub fn link(self, settings: &Settings) -> String {
-        let toggles = Toggle::ALL.map(|toggle| (toggle.name(), toggle.value(settings)));
-        link::write(&View {
-            content: Content::Library(self.scenario_id().to_owned()),
-            settings: toggles.into_iter().collect(),
-            // Story opens at its end anyway, and a playhead would turn it into Steps.
-            playhead: (self == FrontView::OverTime).then_some(Playhead::End),
-            ..View::default()
-        })
-    }
-
-    pub fn label(self, text: &Text) -> String {
-        match self {
-            FrontView::OverTime => say!(text, FrontOverTime),
-            FrontView::StepByStep => say!(text, FrontStepByStep),
-        }
-    }
-
-    /// Describes the scenario's sends and failures.
-    pub fn setup(self, text: &Text) -> String {
-        let sends = match self {
-            FrontView::OverTime => say!(text, FrontTraffic),
-            FrontView::StepByStep => say!(text, FrontThreeRecords),
-        };
-        text.sentences([sends, say!(text, FrontSetup)])
-    }
+/// The query that opens the same failures with three records in Story, with the four toggles as
+/// `settings` has them.
+pub fn story_link(settings: &Settings, locale: Locale) -> String {
+    link::write(&View {
+        content: Content::Library(STORY_SCENARIO_ID.to_owned()),
+        settings: toggle_values(settings),
+        language: Some(locale.folder().to_owned()),
+        ..View::default()
+    })
 }
 
-/// A view's initial run, and the record loss that the reader has to prevent.
+fn toggle_values(settings: &Settings) -> SettingsChange {
+    Toggle::ALL
+        .into_iter()
+        .map(|toggle| (toggle.name(), toggle.value(settings)))
+        .collect()
+}
+
+/// The initial run, and the record loss that the reader has to prevent.
 #[derive(Clone, Debug)]
 pub struct Puzzle {
     start: Arc<RunResult>,
@@ -82,62 +61,87 @@ pub struct Puzzle {
 pub enum PuzzleState {
     /// The reader's settings equal those of the initial run.
     Untouched,
-    /// A record that the initial run loses is still lost. The listed records are now lost too.
-    StillLost(Vec<u64>),
-    /// The settings prevent the initial run's record loss, but make the listed results worse.
+    /// Records of the initial run's loss are still lost, and `more` others with them.
+    StillLost { more: usize },
+    /// The records of the initial run's loss are kept, but later ones are lost.
+    OthersLost,
+    /// No record is lost, but the listed results are worse.
     SolvedWithDrawbacks(Vec<ChangeCost>),
-    /// The settings prevent the initial run's record loss, and make no other result worse.
+    /// No record is lost, and no other result is worse.
     Solved,
 }
 
+/// The words of the front page's answer.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Reply {
+    pub state: PuzzleState,
+    /// One sentence with the number of lost records.
+    pub headline: String,
+    /// The reason for the initial loss, or the result of the reader's change. After a change that
+    /// does not solve the puzzle it names no setting, so that it does not give the solution away.
+    pub explanation: String,
+}
+
 impl Puzzle {
-    /// The puzzle of `view`. It reuses the run of `session` if that is the initial one, as it is
-    /// when the page loads.
-    pub fn new(view: FrontView, session: &Session) -> Puzzle {
-        let id = view.scenario_id();
-        let start = if library::find(id).is_some_and(|entry| *entry.text == **session.text()) {
+    /// Reuses the run of `session` if that is the initial one, as it is when the page loads.
+    pub fn new(session: &Session) -> Puzzle {
+        let entry = library::find(FRONT_PAGE_SCENARIO_ID);
+        let start = if entry.is_some_and(|entry| *entry.text == **session.text()) {
             session.result().clone()
         } else {
-            Session::new(id).result().clone()
+            Session::new(FRONT_PAGE_SCENARIO_ID).result().clone()
         };
         let loss = Problem::Loss(start.answer().data.lost_records().to_vec());
         Puzzle { start, loss }
     }
 
-    /// Says in one sentence, which names no setting, why the initial run loses its records. `None`
-    /// unless a broker from outside the ISR was elected instead of one that had them.
-    pub fn explain_loss(&self, text: &Text) -> Option<String> {
-        let [
-            Finding::UncleanLoss { broker, .. },
-            Finding::PassedOver { records, exclusion },
-            ..,
-        ] = &self.start.answer().reasons[..]
-        else {
-            return None;
-        };
-        let records = Arg::RecordList(records);
-        Some(say!(
-            text,
-            PuzzleCause,
-            records,
-            broker = *broker,
-            other = exclusion.broker
-        ))
+    /// The reply to the initial run.
+    pub fn opening(&self, text: &Text) -> Reply {
+        self.reply(text, &self.start)
     }
 
-    /// Compares `attempt`, a run of the puzzle's script with the reader's settings, with the
-    /// initial run.
-    pub fn judge(&self, attempt: &RunResult) -> PuzzleState {
+    /// The reply to `attempt`, a run of the puzzle's script with the reader's settings.
+    pub fn reply(&self, text: &Text, attempt: &RunResult) -> Reply {
+        let state = self.judge(attempt);
+
+        let mut headline = count_lost_records(text, &attempt.answer().data);
+        if state == PuzzleState::Untouched {
+            headline = say!(text, PuzzleYes, sentence = headline);
+        }
+
+        let explanation = match &state {
+            PuzzleState::Untouched => say!(text, PuzzleReason),
+            PuzzleState::StillLost { more } => {
+                say!(text, PuzzleMoreLost, n = self.loss.records().len(), more)
+            }
+            PuzzleState::OthersLost => say!(text, PuzzleOthersLost, n = self.loss.records().len()),
+            PuzzleState::SolvedWithDrawbacks(costs) => text.sentences([
+                prevention::describe_costs(text, shown_costs(costs)),
+                say!(text, PuzzleAgain),
+            ]),
+            PuzzleState::Solved => say!(text, PuzzleSolved),
+        };
+
+        Reply {
+            state,
+            headline,
+            explanation,
+        }
+    }
+
+    fn judge(&self, attempt: &RunResult) -> PuzzleState {
         if self.start.script.settings() == attempt.script.settings() {
             return PuzzleState::Untouched;
         }
 
         let lost = attempt.answer().data.lost_records();
-        let (still_lost, newly_lost): (Vec<u64>, Vec<u64>) = lost
-            .iter()
-            .partition(|record| self.loss.records().contains(record));
-        if !still_lost.is_empty() {
-            return PuzzleState::StillLost(newly_lost);
+        let is_new = |record: &&u64| !self.loss.records().contains(record);
+        let more = lost.iter().filter(is_new).count();
+        if more < lost.len() {
+            return PuzzleState::StillLost { more };
+        }
+        if more > 0 {
+            return PuzzleState::OthersLost;
         }
 
         let runs = [self.start.analyzed(), attempt.analyzed()];
@@ -148,33 +152,26 @@ impl Puzzle {
             PuzzleState::SolvedWithDrawbacks(costs)
         }
     }
+}
 
-    /// Returns the feedback for a state. Until the puzzle is solved it names no setting, so that it
-    /// does not give the solution away.
-    pub fn message(&self, text: &Text, state: &PuzzleState) -> String {
-        let records = Arg::RecordList(self.loss.records());
-        match state {
-            PuzzleState::Untouched => say!(text, PuzzleTask, records),
-            PuzzleState::StillLost(more) if more.is_empty() => say!(text, PuzzleStillLost, records),
-            PuzzleState::StillLost(more) => {
-                say!(text, PuzzleMoreLost, records, list = Arg::RecordList(more))
-            }
-            PuzzleState::SolvedWithDrawbacks(costs) => text.sentences([
-                prevention::describe_gain_and_costs(text, &self.loss, shown_costs(costs)),
-                say!(text, PuzzleAgain, records),
-            ]),
-            PuzzleState::Solved => say!(text, PuzzleSolved, records),
+fn count_lost_records(text: &Text, data: &Data) -> String {
+    let n = data.lost_records().len();
+    match data {
+        Data::Lost { unacknowledged, .. } if unacknowledged.is_empty() => {
+            say!(text, PuzzleAckedLost, n)
         }
+        _ => say!(text, PuzzleLost, n),
     }
 }
 
-/// The main costs, and every outage that grew, because the tiles beside the reply show each one.
-fn shown_costs(costs: &[ChangeCost]) -> Vec<&ChangeCost> {
-    let main = main_costs(costs);
-    let is_shown = |cost: &&ChangeCost| {
-        main.contains(cost) || matches!(cost, ChangeCost::Slower(_, Slowdown::Outage { .. }))
-    };
-    costs.iter().filter(is_shown).collect()
+/// The first two of the main costs, which fit in the room of the opening reason. Those that list
+/// records are left out, because the front page introduces no record names. They arise only with
+/// `acks=0`, which has other costs.
+fn shown_costs(costs: &[ChangeCost]) -> impl Iterator<Item = &ChangeCost> {
+    main_costs(costs)
+        .into_iter()
+        .filter(|cost| cost.failed_records().is_empty())
+        .take(2)
 }
 
 #[cfg(test)]

@@ -1,5 +1,5 @@
-//! The front page: a puzzle in which the reader changes four settings to prevent the loss of
-//! records.
+//! The front page: one question, its answer and the three charts. The reader changes four settings
+//! to prevent the loss of records.
 
 mod charts;
 
@@ -7,185 +7,166 @@ use std::sync::Arc;
 
 use highwater_diagram::part::{FigurePart, Parts};
 use highwater_diagram::with_non_breaking_durations;
-use highwater_i18n::answer::{self, Part};
-use highwater_i18n::{Locale, say};
+use highwater_i18n::{Locale, answer, say};
+use highwater_lab::controls::Buttons;
 use highwater_lab::link::RUNNING_CLUSTER_QUERY;
-use highwater_lab::puzzle::{FrontView, Puzzle, PuzzleState};
+use highwater_lab::puzzle::{self, Puzzle, PuzzleState, Reply};
+use highwater_lab::session::Session;
 use highwater_lab::session::playback::Progress;
-use highwater_lab::session::{Command, Session};
 use leptos::prelude::*;
 
 use self::charts::StillCharts;
 use super::notices::Notices;
 use crate::browser::{focus, scroll};
-use crate::components::cluster::ClusterView;
-use crate::components::live::PresentCause;
-use crate::components::playback::{PLAY_BUTTON_ID, PLAY_ICON, Playback};
-use crate::components::segmented::Segmented;
-use crate::components::timelines::Timelines;
+use crate::components::playback::PLAY_ICON;
+use crate::components::running_cluster::RunningCluster;
 use crate::components::toggles::Toggles;
-use crate::components::verdict::AnswerTile;
 use crate::i18n::use_text;
 use crate::route::{AUTOPLAY_FRAGMENT, Route};
-use crate::store::{shared_memo, use_lab};
+use crate::store::use_lab;
 
 /// Hidden on the front page, whose puzzle needs neither log end offsets nor leader epochs.
 const HIDDEN_FIGURE_PARTS: [FigurePart; 2] = [FigurePart::Leo, FigurePart::Epochs];
+const FIGURE_ID: &str = "front-figure";
 
 #[component]
 pub fn FrontPage() -> impl IntoView {
     let lab = use_lab();
     let text = use_text();
-    let front_view = Memo::new(move |_| lab.with_content(FrontView::of).unwrap_or_default());
-    let is_over_time = move || front_view.get() == FrontView::OverTime;
-    let is_finished = lab.select(|session| session.progress() == Progress::Finished);
-    let revision = lab.select(Session::revision);
+    let locale = text.locale();
 
-    // Remember which revision was played, so that the cluster view stays after playback ends, until
-    // the next edit or undo.
-    let watched_revision = Memo::new(move |watched: Option<&Option<u64>>| {
-        let now = Some(revision.get());
-        if !is_finished.get() || watched == Some(&now) {
-            now
-        } else {
-            None
-        }
-    });
-    let is_watching = Memo::new(move |_| watched_revision.get().is_some());
-    let has_watched = Signal::derive(move || is_watching.get() && is_finished.get());
+    let puzzle = lab.peek(Puzzle::new);
+    let opening = puzzle.opening(text);
+    let reply = Memo::new(move |_| Arc::new(puzzle.reply(text, &lab.run.read())));
+    let is_watching = use_is_watching();
+    let shows_cause = move || !is_watching.get() && reply.read().state != PuzzleState::Untouched;
 
-    let puzzle = shared_memo(move || {
-        let front_view = front_view.get();
-        Arc::new(lab.peek(|session| Puzzle::new(front_view, session)))
-    });
-    let state = Memo::new(move |_| puzzle.get().judge(&lab.run.read()));
-
-    let cluster_parts = Signal::derive(move || {
-        let parts = Parts::ALL.without(HIDDEN_FIGURE_PARTS);
-        if is_over_time() {
-            parts.with_rows_only()
-        } else {
-            parts
-        }
-    });
-
-    let play = move |_| {
-        lab.play_from_start();
-        request_animation_frame(|| focus::without_scrolling(PLAY_BUTTON_ID));
-        scroll::reveal_unless_passed(".front-side");
-    };
-
+    let first_lesson = Route::Lesson("first-ten-minutes".to_owned());
     view! {
-        <main
-            id="main"
-            class="front"
-            class:front-over-time=is_over_time
-            class:front-watching=is_watching
-            tabindex="-1"
-        >
-            <header class="front-title">
-                <h1>{say!(text, FrontQuestion)}</h1>
-                <p class="front-about">{say!(text, FrontAbout)}</p>
-                <a href=running_cluster_href(text.locale())>{say!(text, FrontRunning)}</a>
-                <p class="front-setup">{move || front_view.get().setup(text)}</p>
-            </header>
-            <div class="front-controls">
-                <Toggles in_full=true />
-                <div class="front-views">
-                    <ViewSwitch front_view />
-                    <button type="button" class="btn main" on:click=play>
-                        <svg viewBox="0 0 14 14" aria-hidden="true"><path d=PLAY_ICON /></svg>
-                        {say!(text, FrontPlay)}
-                    </button>
+        <main id="main" class="front" tabindex="-1">
+            <div class="front-screen">
+                <header class="front-title">
+                    <h1>{say!(text, FrontQuestion)}</h1>
+                    <p>{say!(text, FrontSetup)}</p>
+                    <a class="btn front-learn" href=Route::Lab.href(&first_lesson, locale)>
+                        {say!(text, FrontLearn)}
+                    </a>
+                </header>
+                <Notices />
+                <AnswerBox opening reply />
+                <Show when=move || is_watching.get() fallback=StillCharts><PlayingFigure /></Show>
+                <div class="front-below">
+                    <Actions is_watching />
+                    <Show when=shows_cause><Cause /></Show>
                 </div>
             </div>
-            <Notices />
-            <div class="front-stage">
-                <div class="front-side">
-                    // Under traffic the tiles follow playback. Otherwise they would tell its end.
-                    <Show when=move || is_over_time() || !is_watching.get()><FrontAnswerTiles /></Show>
-                    <Show when=move || lab.is_live.get()><PresentCause /></Show>
-                    <PuzzleStatus puzzle state has_watched />
-                    <Show when=move || is_over_time() || is_watching.get()>
-                        <ClusterView parts=cluster_parts />
-                    </Show>
-                </div>
-                <Show when=move || is_watching.get() || !is_over_time() fallback=StillCharts>
-                    <Timelines has_switch=false />
-                </Show>
-                <div class="front-more">
-                    <Cause puzzle state />
-                    <NextPageLinks />
-                </div>
-            </div>
-            <Show when=move || is_watching.get()>
-                <div class="lab-playback"><Playback space_key=true /></div>
-            </Show>
+            <p class="front-next">
+                <a href=Route::Lab.href(&Route::Checker, locale)>{say!(text, FrontWhatIf)}</a>
+                {say!(text, FrontWhatIfHelp)}
+            </p>
         </main>
     }
 }
 
-#[component]
-fn ViewSwitch(front_view: Memo<FrontView>) -> impl IntoView {
+/// Whether the reader has played the run. It stays true after playback and through flips, until
+/// Back or a link opens the scenario anew.
+fn use_is_watching() -> Memo<bool> {
     let lab = use_lab();
-    let text = use_text();
-    let options = Signal::stored(FrontView::ALL.map(|it| (it, it.label(text))).to_vec());
-    let on_change = Callback::new(move |chosen: FrontView| {
-        lab.dispatch(Command::OpenLink(
-            chosen.link(&lab.settings.get_untracked()),
-        ));
+    let is_finished = lab.select(|session| session.progress() == Progress::Finished);
+    let script_id = lab.select(Session::script_id);
+
+    let watched_script = Memo::new(move |watched: Option<&Option<u64>>| {
+        let current = Some(script_id.get());
+        if !is_finished.get() || watched == Some(&current) {
+            current
+        } else {
+            None
+        }
     });
-    view! { <Segmented label=say!(text, TimelineStyle) options value=front_view.into() on_change /> }
+    Memo::new(move |_| watched_script.get().is_some())
 }
 
-/// Shows the run's outcome for data, writes and reads.
+/// The answer, its reason and the toggles. The `opening` reply is the longest, so `front.css`
+/// reserves its height, and a flip does not move the toggles.
 #[component]
-fn FrontAnswerTiles() -> impl IntoView {
-    let tiles = [Part::Data, Part::Writes, Part::Reads].map(|part| view! { <AnswerTile part /> });
+fn AnswerBox(opening: Reply, reply: Memo<Arc<Reply>>) -> impl IntoView {
+    let text = use_text();
+    let outcome = move || match reply.read().state {
+        PuzzleState::Untouched | PuzzleState::StillLost { .. } | PuzzleState::OthersLost => "lost",
+        PuzzleState::SolvedWithDrawbacks(_) => "costly",
+        PuzzleState::Solved => "solved",
+    };
+
     view! {
-        <div role="status" aria-label=say!(use_text(), VerdictLabel)>
-            <dl class="answer">{tiles}</dl>
+        <div class="front-answer">
+            <div role="status" aria-label=say!(text, FrontAnswer)>
+                <p class="front-headline" data-outcome=outcome data-reserved=opening.headline>
+                    <span>{move || reply.read().headline.clone()}</span>
+                </p>
+                <p class="front-reason" data-reserved=opening.explanation>
+                    <span>{move || with_non_breaking_durations(&reply.read().explanation)}</span>
+                </p>
+            </div>
+            <div class="front-task">
+                <b>{say!(text, PuzzleTask)}</b>
+                <Toggles in_full=true />
+            </div>
         </div>
     }
 }
 
-/// Shows the puzzle's task, or the result of the reader's attempt.
-/// Solving the puzzle or watching the run adds a link to the course.
+/// The run on a live clock. It has no buttons on the brokers, because the answer above it is about
+/// the scenario's own failures.
 #[component]
-fn PuzzleStatus(
-    puzzle: Memo<Arc<Puzzle>>,
-    state: Memo<PuzzleState>,
-    has_watched: Signal<bool>,
-) -> impl IntoView {
+fn PlayingFigure() -> impl IntoView {
+    let mut original = use_lab().peek(Session::clone);
+    original.cue_live_play();
+
+    view! {
+        <div id=FIGURE_ID role="group" aria-label=say!(use_text(), FrontFigure) tabindex="-1">
+            <RunningCluster
+                original=StoredValue::new(original)
+                buttons=Buttons::default()
+                toggles=Vec::new()
+                parts=Parts::ALL.without(HIDDEN_FIGURE_PARTS)
+            />
+        </div>
+    }
+}
+
+#[component]
+fn Actions(is_watching: Memo<bool>) -> impl IntoView {
     let lab = use_lab();
     let text = use_text();
-    let message = move || with_non_breaking_durations(&puzzle.get().message(text, &state.read()));
-    let is_solved = move || *state.read() == PuzzleState::Solved;
+    let locale = text.locale();
+
+    let play = move |_| {
+        lab.play_from_start();
+        request_animation_frame(|| {
+            focus::without_scrolling(FIGURE_ID);
+            scroll::to_each(&[".running", ".running > :first-child"]);
+        });
+    };
+
     view! {
-        <div class="front-puzzle" class:front-solved=is_solved hidden=move || lab.is_live.get()>
-            <p role="status">{message}</p>
-            <a
-                href=first_lesson_href(text.locale())
-                hidden=move || !is_solved() && !has_watched.get()
-            >
-                {say!(text, FrontLearn)}
+        <div class="front-actions">
+            <button type="button" class="btn" hidden=is_watching on:click=play>
+                <svg viewBox="0 0 14 14" aria-hidden="true"><path d=PLAY_ICON /></svg>
+                {say!(text, FrontPlay)}
+            </button>
+            <a class="btn" href=running_cluster_href(locale)>{say!(text, FrontRunning)}</a>
+            <a href=move || puzzle::story_link(&lab.settings.read(), locale)>
+                {say!(text, FrontStory)}
             </a>
         </div>
     }
 }
 
 #[component]
-fn Cause(puzzle: Memo<Arc<Puzzle>>, state: Memo<PuzzleState>) -> impl IntoView {
+fn Cause() -> impl IntoView {
     let lab = use_lab();
     let text = use_text();
-    let cause = move || {
-        // The initial run's own cause names settings, which would give away the puzzle.
-        if *state.read() == PuzzleState::Untouched {
-            puzzle.get().explain_loss(text).unwrap_or_default()
-        } else {
-            answer::explain_cause(text, lab.run.get().answer())
-        }
-    };
+    let cause = move || answer::explain_cause(text, lab.run.read().answer());
     view! { <p class="front-cause">{move || with_non_breaking_durations(&cause())}</p> }
 }
 
@@ -194,20 +175,4 @@ fn running_cluster_href(locale: Locale) -> String {
         "{RUNNING_CLUSTER_QUERY}&lang={}{AUTOPLAY_FRAGMENT}",
         locale.folder()
     )
-}
-
-fn first_lesson_href(locale: Locale) -> String {
-    Route::Lab.href(&Route::Lesson("first-ten-minutes".to_owned()), locale)
-}
-
-#[component]
-fn NextPageLinks() -> impl IntoView {
-    let text = use_text();
-    let locale = text.locale();
-    view! {
-        <nav class="front-next" aria-label=say!(text, FrontWays)>
-            <a href=first_lesson_href(locale)>{say!(text, FrontLearn)}</a>
-            <a href=Route::Lab.href(&Route::Checker, locale)>{say!(text, FrontWhatIf)}</a>
-        </nav>
-    }
 }

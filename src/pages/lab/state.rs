@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use highwater_i18n::Text;
 use highwater_lab::figure::FigureSpec;
-use highwater_lab::puzzle::FrontView;
+use highwater_lab::puzzle;
 use highwater_lab::session::{Command, Session, naming};
 use leptos::prelude::*;
 
@@ -197,9 +197,9 @@ impl Page {
     }
 }
 
-/// Whether the session has a scenario of the front page, without a script error or a run B.
+/// Whether the session has the scenario of the front page, without a script error or a run B.
 fn has_front_scenario(session: &Session) -> bool {
-    FrontView::of(session).is_some() && session.errors().is_empty() && session.compared().is_none()
+    puzzle::is_open(session) && session.errors().is_empty() && session.compared().is_none()
 }
 
 /// Returns the focus to a dialog's toolbar button when the dialog closes.

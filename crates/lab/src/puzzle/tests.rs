@@ -1,8 +1,12 @@
-use highwater_core::kafka::event::{Event, EventKind};
-use highwater_core::kafka::ids::BrokerId;
+use highwater_core::kafka::ids::{BrokerId, Millis};
+use highwater_core::kafka::settings::Acks;
+use highwater_core::sim::RecordVerdict;
 use highwater_core::sim::matrix::combinations;
 use highwater_diagram::part::Parts;
 use highwater_diagram::view::TimelineView;
+use highwater_i18n::every_language;
+use highwater_i18n::impact::duration;
+use highwater_summary::ElectionKind;
 
 use super::*;
 use crate::session::comparison::toggles_as_overrides;
@@ -13,179 +17,298 @@ fn front_page() -> Session {
     Session::from_link(&link::query_or_front_page(""))
 }
 
-fn elects_from_elr(run: &RunResult) -> bool {
-    run.run.events.iter().any(|event| {
-        matches!(&event.kind, EventKind::PartitionChanged { before, after, .. }
-            if after.leader.is_some_and(|leader| before.elr.contains(leader)))
-    })
+/// Reaches every combination of the toggles as a reader does, by one flip after another.
+fn every_combination() -> Vec<Session> {
+    let mut session = front_page();
+    let mut sessions = Vec::new();
+    for toggles in combinations(&session.scenario().settings.clone()) {
+        for (name, value) in toggles_as_overrides(toggles).pairs() {
+            session.apply(Command::ChangeSettings(SettingsChange::of(name, value)));
+        }
+        sessions.push(session.clone());
+    }
+    assert_eq!(sessions.len(), 36);
+    sessions
 }
 
-/// Checks the reply to `run` against the run's records, outages and elections.
-fn check_reply(puzzle: &Puzzle, run: &RunResult, place: &str) {
-    let state = puzzle.judge(run);
-    let message = puzzle.message(&Text::english(), &state);
-    let place = format!("{place}: {message}");
+fn values(session: &Session) -> String {
+    Toggle::ALL
+        .map(|toggle| toggle.value(&session.scenario().settings))
+        .join(" ")
+}
 
+/// The records that were sent and are not in the final log, which does not rely on the answer.
+fn missing(run: &RunResult) -> Vec<&RecordVerdict> {
+    let records = run.verdict.records.iter();
+    records.filter(|record| !record.in_final_log).collect()
+}
+
+fn numbers_in(sentence: &str) -> Vec<usize> {
+    sentence
+        .split(|c: char| !c.is_ascii_digit())
+        .filter_map(|digits| digits.parse().ok())
+        .collect()
+}
+
+fn names_a_record(sentence: &str) -> bool {
+    let mut pairs = sentence.as_bytes().windows(2);
+    pairs.any(|pair| pair[0] == b'm' && pair[1].is_ascii_digit())
+}
+
+/// The words for "Yes" and "acknowledged".
+fn key_words(locale: Locale) -> (&'static str, &'static str) {
+    match locale {
+        Locale::En => ("Yes", "acknowledged"),
+        Locale::Ko => ("네,", "ack"),
+        Locale::Zh => ("会：", "已确认"),
+    }
+}
+
+fn check_headline(text: &Text, reply: &Reply, run: &RunResult, place: &str) {
+    let (yes, acknowledged) = key_words(text.locale());
+    let lost = missing(run);
+    let were_acked = !lost.is_empty() && lost.iter().all(|it| it.acknowledged.is_some());
+
+    assert_eq!(numbers_in(&reply.headline), [lost.len()], "{place}");
+    assert_eq!(reply.headline.contains(acknowledged), were_acked, "{place}");
+    assert_eq!(
+        reply.headline.starts_with(yes),
+        reply.state == PuzzleState::Untouched,
+        "{place}"
+    );
+}
+
+fn check_explanation(text: &Text, reply: &Reply, [start, run]: [&RunResult; 2], place: &str) {
+    let [at_stake, lost] =
+        [start, run].map(|run| -> Vec<u64> { missing(run).iter().map(|it| it.record).collect() });
+    let numbers = numbers_in(&reply.explanation);
+
+    match &reply.state {
+        PuzzleState::Untouched => assert_eq!(lost, at_stake, "{place}"),
+        PuzzleState::StillLost { .. } => {
+            assert!(at_stake.iter().all(|it| lost.contains(it)), "{place}");
+            assert!(lost.len() > at_stake.len(), "{place}");
+            let expected = [at_stake.len(), lost.len() - at_stake.len()];
+            assert_eq!(numbers, expected, "{place}");
+        }
+        PuzzleState::OthersLost => {
+            assert!(lost.first() > at_stake.last(), "{place}");
+            assert_eq!(numbers, [at_stake.len()], "{place}");
+        }
+        PuzzleState::SolvedWithDrawbacks(_) => {
+            assert!(lost.is_empty(), "{place}");
+
+            // Every such setting prolongs an outage, and the reply has its length in both runs.
+            let [before, after] = [start, run].map(longest_outages);
+            let names_outage = before.into_iter().zip(after).any(|(before, after)| {
+                let is_named = |time| {
+                    let seconds = duration(time).replace(" s", "");
+                    reply.explanation.contains(&seconds)
+                };
+                after > before && is_named(before) && is_named(after)
+            });
+            assert!(names_outage, "{place}");
+
+            let settings = run.script.settings();
+            let is_weakened = settings.acks != Acks::All || settings.min_insync_replicas == 1;
+            let risks = [say!(text, CostMayHaveOneCopy), say!(text, CostRisk)];
+            let names_risk = risks.iter().any(|risk| reply.explanation.contains(risk));
+            assert_eq!(names_risk, is_weakened, "{place}");
+        }
+        PuzzleState::Solved => {
+            assert!(lost.is_empty(), "{place}");
+            let records = &run.verdict.records;
+            assert!(
+                records.iter().all(|it| it.acknowledged.is_some()),
+                "{place}"
+            );
+
+            let [before, after] = [start, run].map(longest_outages);
+            assert!(after[0] <= before[0] && after[1] <= before[1], "{place}");
+            let kinds: Vec<_> = run.index().elections().map(|it| it.kind).collect();
+            assert_eq!(kinds, [ElectionKind::FromElr], "{place}");
+        }
+    }
+
+    let is_solved = reply.state == PuzzleState::Solved;
+    assert_eq!(reply.explanation.contains("ELR"), is_solved, "{place}");
+}
+
+/// The longest outage of writes, and that of reads.
+fn longest_outages(run: &RunResult) -> [Millis; 2] {
     let answer = run.answer();
-    let lost = answer.data.lost_records();
-    let at_stake = puzzle.loss.records();
-    let records = || {
-        at_stake
-            .iter()
-            .map(|record| &run.verdict.records[*record as usize - 1])
+    [answer.writes, answer.reads].map(|it| it.longest_outage.unwrap().duration().unwrap())
+}
+
+#[test]
+fn every_reply_is_true_in_every_language_and_only_elr_solves_the_puzzle() {
+    let puzzle = Puzzle::new(&front_page());
+    let languages = every_language();
+    let mut solutions = Vec::new();
+
+    for session in every_combination() {
+        let run = session.result();
+        assert!(is_open(&session), "{}", values(&session));
+        for text in &languages {
+            let reply = puzzle.reply(text, run);
+            let place = format!("{}: {reply:?}", values(&session));
+
+            check_headline(text, &reply, run, &place);
+            check_explanation(text, &reply, [&puzzle.start, run], &place);
+            assert!(!names_a_record(&reply.explanation), "{place}");
+        }
+        if puzzle.judge(run) == PuzzleState::Solved {
+            solutions.push(values(&session));
+        }
+    }
+
+    assert_eq!(solutions, ["all 2 false on", "all 2 true on"]);
+}
+
+#[test]
+fn the_opening_words_state_the_facts_of_the_run() {
+    let puzzle = Puzzle::new(&front_page());
+    let start = &puzzle.start;
+    let english = Text::english();
+    let opening = puzzle.opening(&english);
+    assert_eq!(
+        [
+            say!(english, FrontSetup),
+            opening.headline,
+            opening.explanation
+        ],
+        [
+            "A simulated cluster of three brokers gets two records a second. Then things go wrong.",
+            "Yes: 10 acknowledged records are lost.",
+            "acks=all waits only for in-sync replicas. Broker 2 was down and missed ten records. \
+             An unclean election (off by default) later made it the leader.",
+        ]
+    );
+    // The translations write the broker and the count as digits.
+    for text in &every_language()[1..] {
+        let mut numbers = numbers_in(&puzzle.opening(text).explanation);
+        numbers.sort();
+        numbers.dedup();
+        assert_eq!(numbers, [2, 10]);
+    }
+
+    // "three brokers gets two records a second"
+    assert_eq!(start.run.at(start.end()).cluster().brokers.len(), 3);
+    for pair in start.verdict.records.windows(2) {
+        assert_eq!(pair[1].sent.at.since(pair[0].sent.at), Millis(500));
+    }
+
+    // "An unclean election (off by default) later made it the leader."
+    let stale = BrokerId(2);
+    let elections: Vec<_> = start.index().elections().collect();
+    let [election] = elections[..] else {
+        panic!("{elections:?}");
     };
-    let is_lost = at_stake.iter().all(|record| lost.contains(record));
-    let is_endless = answer.writes.endless || answer.reads.endless;
+    assert_eq!(
+        (election.winner, election.kind),
+        (stale, ElectionKind::Unclean)
+    );
+    let defaults = Session::from_link(&format!("{}&v=1", link::NEW_CLUSTER_QUERY));
+    assert!(!defaults.scenario().settings.unclean_leader_election);
 
-    let says_lost = matches!(state, PuzzleState::Untouched | PuzzleState::StillLost(_));
-    assert_eq!(says_lost, is_lost, "{place}");
-    for (words, holds) in [
-        ("too.", is_lost && lost.len() > at_stake.len()),
-        ("refused", records().any(|record| record.is_refused())),
-        ("stay stopped", is_endless && !is_lost),
-        ("ELR", state == PuzzleState::Solved),
-    ] {
-        assert_eq!(message.contains(words), holds, "{words}, {place}");
-    }
+    // "Broker 2 was down and missed ten records."
+    let has = |instant, broker, record: &RecordVerdict| {
+        let state = start.run.at(instant);
+        state.cluster().broker(broker).unwrap().leo() > record.appended[0].offset
+    };
+    let elected = start.run.after(election.event);
+    let missed: Vec<_> = start
+        .verdict
+        .records
+        .iter()
+        .filter(|record| record.acknowledged.is_some_and(|ack| ack.at < election.at))
+        .filter(|record| !has(elected, stale, record))
+        .collect();
+    assert_eq!(missed.len(), 10);
+    assert_eq!(missed, missing(start));
 
-    if state == PuzzleState::Solved {
-        assert!(
-            records().all(|record| record.acknowledged.is_some()),
-            "{place}"
-        );
-        assert!(
-            lost.is_empty() && !is_endless && elects_from_elr(run),
-            "{place}"
-        );
-    }
-}
-
-#[test]
-fn every_reply_is_true_and_only_elr_solves_a_puzzle() {
-    for view in FrontView::ALL {
-        let puzzle = Puzzle::new(view, &front_page());
-        let mut solutions = Vec::new();
-        for toggles in combinations(puzzle.start.script.settings()) {
-            let change = toggles_as_overrides(toggles);
-            let values: Vec<_> = change.pairs().map(|(_, value)| value).collect();
-            let run = RunResult::of_script(change.apply(&puzzle.start.script).unwrap());
-
-            check_reply(&puzzle, &run, &format!("{view:?} {values:?}"));
-            if puzzle.judge(&run) == PuzzleState::Solved {
-                solutions.push(values.join(" "));
-            }
-        }
-        solutions.sort();
-        assert_eq!(solutions, ["all 2 false on", "all 2 true on"], "{view:?}");
-    }
-}
-
-#[test]
-fn the_opening_sentence_explains_the_loss_by_the_events_and_names_no_setting() {
-    for (view, expected) in [
-        (
-            FrontView::OverTime,
-            "m9–m18 were acknowledged without out-of-sync broker 2, which later became leader \
-             although broker 3 had them.",
-        ),
-        (
-            FrontView::StepByStep,
-            "m2 was acknowledged without out-of-sync broker 2, which later became leader although \
-             broker 3 had it.",
-        ),
-    ] {
-        let puzzle = Puzzle::new(view, &front_page());
-        assert_eq!(puzzle.explain_loss(&Text::english()).unwrap(), expected);
-        for text in highwater_i18n::every_language() {
-            let sentence = puzzle.explain_loss(&text).unwrap().to_lowercase();
-            assert!(!sentence.contains("elr") && !sentence.contains("unclean"));
-        }
-
-        let (winner, holder) = (BrokerId(2), BrokerId(3));
-        let run = &puzzle.start.run;
-        let is_election = |event: &&Event| matches!(&event.kind, EventKind::PartitionChanged { after, .. } if after.leader == Some(winner));
-        let election = run.after(run.events.iter().find(is_election).unwrap().id);
-        for record in puzzle.loss.records() {
-            let record = &puzzle.start.verdict.records[*record as usize - 1];
-            let ack = run.after(record.acknowledged.unwrap().event);
-            let isr = puzzle.start.cluster_snapshot(ack, false).partition.isr;
-            assert!(ack < election && !isr.contains(winner), "{view:?}");
-
-            let state = run.at(election);
-            let has_it = |id| state.cluster().broker(id).unwrap().leo() > record.appended[0].offset;
-            assert!(has_it(holder) && !has_it(winner), "{view:?}");
+    // "acks=all waits only for in-sync replicas."
+    assert_eq!(start.script.settings().acks, Acks::All);
+    for record in missed {
+        let ack = record.acknowledged.unwrap();
+        let status = start.index().at(ack.at);
+        assert!(status.down.contains(stale) && !status.partition.isr.contains(stale));
+        for replica in status.partition.isr.iter() {
+            assert!(has(start.run.after(ack.event), replica, record));
         }
     }
 }
 
 #[test]
-fn the_reply_gives_the_cost_of_a_flip_under_traffic() {
-    for (flip, cost) in [
-        ("acks=1", "and now m19–m28 too"),
+fn the_reply_gives_the_result_of_a_flip() {
+    for (flip, expected) in [
+        ("acks=1", "The same 10 are lost, and 10 more."),
+        ("acks=1&elr=on", "The original 10 are saved, but later"),
         (
             "min.insync.replicas=3",
             "writes stop for 28.5 s instead of 15.5 s",
         ),
         ("unclean=false", "writes stop for 23.1 s instead of 15.5 s"),
-        ("unclean=false", "reads stop for 18 s instead of 9.4 s"),
         ("elr=on", "at no extra cost!"),
     ] {
         let session = Session::from_link(&format!("?scenario=four-toggles-traffic&{flip}&v=1"));
-        let puzzle = Puzzle::new(FrontView::OverTime, &session);
-        let message = puzzle.message(&Text::english(), &puzzle.judge(session.result()));
-        assert!(message.contains(cost), "{flip}: {message}");
+        let reply = Puzzle::new(&session).reply(&Text::english(), session.result());
+        assert!(reply.explanation.contains(expected), "{flip}: {reply:?}");
     }
 }
 
 #[test]
 fn the_page_opens_on_an_untouched_puzzle_with_one_run() {
     let session = front_page();
-    assert_eq!(FrontView::of(&session), Some(FrontView::OverTime));
-
-    let puzzle = Puzzle::new(FrontView::OverTime, &session);
+    let puzzle = Puzzle::new(&session);
     assert!(Arc::ptr_eq(&puzzle.start, session.result()));
     assert_eq!(puzzle.judge(session.result()), PuzzleState::Untouched);
 }
 
 #[test]
-fn switching_the_view_keeps_the_toggles() {
-    let start = front_page();
-    let values =
-        |session: &Session| Toggle::ALL.map(|toggle| toggle.value(&session.scenario().settings));
-
-    for toggles in test_sample::of(combinations(&start.scenario().settings)) {
-        let mut session = start.clone();
-        session.apply(Command::ChangeSettings(toggles_as_overrides(toggles)));
-        let before = session.clone();
-
-        for (view, drawing) in [
-            (FrontView::StepByStep, TimelineView::Story),
-            (FrontView::OverTime, TimelineView::Charts),
-        ] {
-            session.apply(Command::OpenLink(view.link(&session.scenario().settings)));
-            assert_eq!(session.opened().unwrap().mistakes, []);
-            assert_eq!(FrontView::of(&session), Some(view));
-            assert_eq!(views::timeline_view(&session), drawing);
-            assert_eq!(values(&session), values(&before));
-        }
-        assert_eq!(session.scenario(), before.scenario());
+fn a_run_that_the_toggles_cannot_reach_is_not_the_puzzle() {
+    for query in [
+        "scenario=four-toggles",
+        "scenario=four-toggles-traffic&retries=0",
+        "scenario=four-toggles-traffic&version=3.6",
+        "scenario=four-toggles-traffic&min.insync.replicas=4",
+    ] {
+        let session = Session::from_link(&format!("?{query}&v=1"));
+        assert_eq!(session.opened().unwrap().mistakes, [], "{query}");
+        assert!(!is_open(&session), "{query}");
     }
 }
 
 #[test]
-fn the_address_after_a_flip_reopens_the_finished_run() {
-    for view in FrontView::ALL {
-        let mut session = Session::from_link(&view.link(&front_page().scenario().settings));
-        for toggles in test_sample::of(combinations(&session.scenario().settings.clone())) {
-            session.apply(Command::ChangeSettings(toggles_as_overrides(toggles)));
-            let link = session.link(None);
-            assert_eq!(
-                Session::from_link(&link).progress(),
-                Progress::Finished,
-                "{link}"
-            );
-        }
+fn the_links_after_a_flip_keep_the_toggles() {
+    for session in test_sample::of(every_combination()) {
+        let address = session.link(None);
+        let reopened = Session::from_link(&address);
+        assert!(is_open(&reopened), "{address}");
+        assert_eq!(values(&reopened), values(&session));
+        // The page shows the playing figure instead of the still charts for any other progress.
+        assert_eq!(session.progress(), Progress::Finished, "{address}");
+        assert_eq!(reopened.progress(), Progress::Finished, "{address}");
+
+        let story = Session::from_link(&story_link(&session.scenario().settings, Locale::Ko));
+        assert_eq!(story.opened().unwrap().mistakes, []);
+        assert_eq!(views::timeline_view(&story), TimelineView::Story);
+        assert_eq!(story.result().verdict.records.len(), 3);
+        assert_eq!(values(&story), values(&session));
     }
+}
+
+#[test]
+fn playing_to_the_end_stays_on_the_puzzle() {
+    let mut session = front_page();
+    session.apply(Command::First);
+    session.apply(Command::PlayPause);
+    assert!(session.is_live());
+    for _ in 0..60 {
+        session.apply(Command::Tick(1_000.0));
+    }
+    assert_eq!(session.progress(), Progress::Finished);
+    assert!(is_open(&session));
 }
 
 #[test]

@@ -18,11 +18,11 @@ use crate::store::{shared_memo, use_lab};
 
 /// The CSS class of each frame, and its width and height in px before scaling.
 const FRAMES: [(&str, u32, u32); 5] = [
-    ("front-narrow", 356, 640),
-    ("front-medium", 640, 560),
-    ("front-short", 920, 476),
-    ("front-wide", 900, 570),
-    ("front-tall", 880, 640),
+    ("front-narrow", 366, 480),
+    ("front-medium", 680, 300),
+    ("front-large", 960, 310),
+    ("front-short", 1260, 300),
+    ("front-tall", 1220, 330),
 ];
 
 #[component]
