@@ -11,7 +11,7 @@ const WHOLE = { ratio: 0.99 };
 const lessonLink = (page: Page) => page.getByRole("link", { name: "Learn it in ten minutes" });
 const figure = (page: Page) => page.getByRole("group", { name: "Replay of the run" });
 
-/** Counts the words in the window, including numbers and the names of records. */
+/** Counts the words in the window, without numbers and their units, most of which label the axes. */
 const wordsInView = (page: Page) =>
   page.evaluate(() => {
     const texts = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
@@ -20,7 +20,7 @@ const wordsInView = (page: Page) =>
       const element = texts.currentNode.parentElement;
       const { top, bottom, width } = element?.getBoundingClientRect() ?? new DOMRect();
       if (element?.checkVisibility({ visibilityProperty: true }) && width > 1 && bottom > 0 && top < innerHeight) {
-        count += texts.currentNode.textContent?.match(/\S*[\p{L}\p{N}]\S*/gu)?.length ?? 0;
+        count += texts.currentNode.textContent?.replace(/\d\sm?s\b/g, "").match(/\S*\p{L}\S*/gu)?.length ?? 0;
       }
     }
     return count;
