@@ -337,7 +337,7 @@ impl<'a> History<'a> {
         let is_only_cut_off = |id| {
             repair.links.iter().any(|(own, _)| *own == id)
                 && !self.was_down_at(id, end)
-                && !self.was_unresponsive(id, end)
+                && !self.run.last().simulation.is_unresponsive(id)
                 && !self.was_paused(id, end)
         };
         let is_producer_cut_off = |leader| self.was_link_blocked(Node::Producer, leader, end);
