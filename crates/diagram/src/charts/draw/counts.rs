@@ -249,7 +249,7 @@ impl ChartWriter<'_> {
         let place = if self.charts.form.is_live() {
             places.next()
         } else {
-            places.last()
+            places.next_back()
         };
         if let Some((x, baseline)) = place {
             self.write_text(kind, x, baseline, word);

@@ -63,7 +63,8 @@ impl TextKind<'_> {
     /// The first of `wordings` that fits `room` px in a usual font.
     pub fn fit(self, wordings: &[String], room: i32) -> Option<Fitted<'_>> {
         wordings.iter().find_map(|text| {
-            let is_narrowed = self.width(text) > room;
+            // A browser that rounds each glyph to a whole px exceeds the estimate a little.
+            let is_narrowed = self.width(text) * 21 / 20 > room;
             let width = if is_narrowed {
                 self.font().usual_width(text) as i32
             } else {
