@@ -13,16 +13,23 @@ use leptos::prelude::*;
 use web_sys::Element;
 
 use super::state::Widget;
-use crate::browser::fit::select_all;
+use crate::browser::fit::{excess_height, select_all};
 use crate::browser::observe::use_size;
 use crate::browser::root::matches_media;
 
-/// Whether the published figure is taller than the height that its post has reserved. Its words
-/// then give way to its diagram, until the width changes.
+/// A lower box shows hardly more than one broker.
+const LEAST_CLUSTER_HEIGHT: u32 = 180;
+
+/// Whether the published figure is taller than the height that its post has reserved, or leaves its
+/// cluster too little of that. Its words then give way to its diagram, until the width changes.
 fn use_is_crowded(widget: Widget, root: NodeRef<Main>) -> RwSignal<bool> {
     let is_crowded = RwSignal::new(false);
     let size = use_size(move || root.get().map(Element::from));
+    let diagrams = move || select_all(&root.get()?.into(), ".widget-diagrams").pop();
+    let diagrams_size = use_size(diagrams);
     let options = widget.options.read_value();
+    let is_measured_cluster = !matches!(options.height, Height::Auto | Height::Unspecified)
+        && !options.figure.has_timelines_or_messages();
     // A widget may grow for an error or a question's feedback.
     let may_grow = options.height == Height::Content
         || options.figure.question.is_some()
@@ -38,11 +45,17 @@ fn use_is_crowded(widget: Widget, root: NodeRef<Main>) -> RwSignal<bool> {
             .is_none_or(|root| !select_all(&root, "[aria-expanded=true], [open]").is_empty());
         let is_narrow = matches_media(&format!("(width < {NARROW_BREAKPOINT}px)"));
         let reserved = widget.collapsed_heights()[usize::from(is_narrow)];
+        let is_squeezed = is_measured_cluster
+            && (1..LEAST_CLUSTER_HEIGHT).contains(&diagrams_size.get().1)
+            && diagrams().is_some_and(|diagrams| {
+                let boards = select_all(&diagrams, ".cl-boards");
+                boards.iter().any(|it| excess_height(it) > 0)
+            });
+        let is_short = height > reserved || is_squeezed;
 
         if previous_width != Some(width) && is_crowded.get_untracked() {
             is_crowded.set(false);
-        } else if height > reserved && !may_grow && !has_opened && !untrack(|| widget.is_changed())
-        {
+        } else if is_short && !may_grow && !has_opened && !untrack(|| widget.is_changed()) {
             is_crowded.set(true);
         }
         width
