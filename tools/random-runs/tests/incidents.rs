@@ -322,6 +322,7 @@ fn seeds_that_once_refuted_a_claim_pass() {
         5_401_077,
         5_403_420,
         5_407_194,
+        5_413_512,
     ] {
         run_seed(seed, &mut tally);
     }

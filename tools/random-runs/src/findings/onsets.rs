@@ -3,6 +3,7 @@
 use highwater_core::kafka::event::{Event, EventKind};
 use highwater_core::kafka::ids::{EventId, Millis};
 use highwater_core::kafka::message::Node;
+use highwater_core::scenario::value::StepOutcome;
 use highwater_core::scenario::{Action, When};
 use highwater_summary::answer::Period;
 use highwater_summary::{
@@ -62,6 +63,10 @@ fn faults_at_start(history: &History<'_>, outage: Period) -> Vec<StepFault> {
         let EventKind::Step { step } = event.kind else {
             return None;
         };
+        // A step that is skipped, such as the crash of a broker that is down, causes no fault.
+        if let StepOutcome::Impossible(_) = history.run.steps[step as usize].outcome {
+            return None;
+        }
         let fault = stopping_fault(history.action_of(event)?)?;
         let later = events.partition_point(|it| it.at < event.at.plus(LONG_WAIT));
         let has_lasted = history.was_in_force(fault, EventId(later as u32));
