@@ -17,7 +17,7 @@ export async function showDetails(page: Page, name: string) {
 }
 
 export const frontAnswer = (page: Page) => page.getByRole("status", { name: "Answer" });
-export const frontCharts = (page: Page) => page.getByRole("img", { name: /^Charts/ });
+export const frontCharts = (page: Page | Locator) => page.getByRole("img", { name: /^Charts/ });
 export const storyLink = (page: Page) => page.getByRole("link", { name: "The same with three records, step by step" });
 
 /** The lab with the front page's failures and three records. */

@@ -28,8 +28,14 @@ export async function expectSentenceOnScreen(page: Page): Promise<void> {
     const overlaps = (a: DOMRect, b: DOMRect) => a.left < b.right && b.left < a.right && a.top < b.bottom - 1 && b.top < a.bottom - 1;
     const isUnseen = (node: Element) => {
       const box = node.getBoundingClientRect();
-      const covers = bars.filter((bar) => !bar.contains(node));
-      return box.top < -1 || box.bottom > innerHeight + 1 || covers.some((bar) => overlaps(box, bar.getBoundingClientRect()));
+      // The main button lies on the pager without being part of it, so the order of the layers decides.
+      const covers = (bar: Element) => {
+        const other = bar.getBoundingClientRect();
+        const x = (Math.max(box.left, other.left) + Math.min(box.right, other.right)) / 2;
+        const y = (Math.max(box.top, other.top) + Math.min(box.bottom, other.bottom)) / 2;
+        return !bar.contains(node) && overlaps(box, other) && bar.contains(document.elementFromPoint(x, y));
+      };
+      return box.top < -1 || box.bottom > innerHeight + 1 || bars.some(covers);
     };
     return nodes.filter(isUnseen).map((node) => node.textContent);
   });

@@ -125,7 +125,7 @@ test("Share makes a figure that readers can break, if its script has traffic", a
   await openBuilder(page, TRAFFIC);
   await dialog.getByLabel("Readers can break it").check();
   await expect(dialog.getByRole("textbox", { name: "Snippet" })).toHaveValue(/buttons="crash,pause"/);
-  expect(await snippetOf(dialog)).toContain('height="640,900"');
+  expect(await snippetOf(dialog)).toContain('height="620,1040"');
   expect(await shiftOfLateLoad(page, site, await snippetOf(dialog))).toBeLessThan(0.005);
   await expect(widget(page).getByRole("radiogroup")).toHaveCount(4);
   await expect(widget(page).getByRole("group", { name: "Timelines" }).getByRole("img")).toHaveAccessibleName(/Producer acks.*Follower HW lag.*Consumer visibility/);
@@ -137,11 +137,11 @@ test("Share measures the charts of a figure that readers can break", async ({ pa
   const dialog = await openBuilder(page, TRAFFIC);
   await dialog.getByLabel("Readers can break it").check();
   const snippet = dialog.getByRole("textbox", { name: "Snippet" });
-  await expect(snippet).toHaveValue(/height="640,900"/);
+  await expect(snippet).toHaveValue(/height="620,1040"/);
 
   await dialog.getByText("More", { exact: true }).click();
   await dialog.getByLabel("Follower HW lag").uncheck();
-  await expect(snippet).toHaveValue(/height="640,8[45]0"/);
+  await expect(snippet).toHaveValue(/height="620,9[34]0"/);
 });
 
 test("an experiment loads below the last step, and Show me solves it @phone", async ({ page }) => {

@@ -32,8 +32,9 @@ async function playWrongly(page: Page): Promise<void> {
   await finishWalkthrough(page);
   const question = page.locator(".question");
   if (await question.count()) {
-    // The page moves when its scroll button goes, so that must not happen during a click.
-    await question.locator(".btn.main").scrollIntoViewIfNeeded();
+    // The button that scrolls to the choices is in the place of the one that submits them.
+    const cue = page.locator(".lesson-cue");
+    if (await cue.isVisible()) await cue.click();
     await settle(page);
     // An order starts shuffled, and a set in which every broker belongs is wrong with only one.
     const [wrong, any] = [question.locator("input:not([data-correct])"), question.locator("input")];

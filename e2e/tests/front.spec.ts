@@ -101,7 +101,8 @@ for (const screen of ["on a laptop", "@mobile"]) {
     const player = page.getByRole("group", { name: "Playback" });
     await button(page, "Play it").press("Enter");
     await expect(figure(page)).toBeFocused();
-    await expect(frontCharts(page)).toHaveCount(0);
+    await expect(frontCharts(page)).toHaveCount(1);
+    await expect(frontCharts(figure(page))).toBeVisible();
     await expect(button(player, "Pause")).toBeInViewport(WHOLE);
     await page.keyboard.press("Space");
     await expect(button(player, "Play")).toBeVisible();
