@@ -46,7 +46,8 @@ export const clippedText = (scope: Page | FrameLocator): Promise<string[]> =>
       if (!text || !parent?.checkVisibility({ visibilityProperty: true })) continue;
       const range = document.createRange();
       range.selectNode(node);
-      for (const line of range.getClientRects()) {
+      // A range ignores that SVG narrows a text to its `textLength`.
+      for (const line of parent.hasAttribute("textLength") ? [parent.getBoundingClientRect()] : [...range.getClientRects()]) {
         const found = line.width > 0 && fault(parent, line);
         if (found) faults.add(`${found}: ${text}`);
       }

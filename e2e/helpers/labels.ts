@@ -20,7 +20,9 @@ export const labelFaults = (page: Page): Promise<string[]> =>
       if (parent.closest(".tl-pair .tl-side, .seg + * .tl-chart, .seg")?.checkVisibility() === false) continue;
       const range = document.createRange();
       range.selectNode(node);
-      const boxes = [...range.getClientRects()].filter((box) => box.width > 0);
+      // A range ignores that SVG narrows a text to its `textLength`.
+      const drawn = parent.hasAttribute("textLength") ? [parent.getBoundingClientRect()] : [...range.getClientRects()];
+      const boxes = drawn.filter((box) => box.width > 0);
       if (boxes.length === 0) faults.push(`not shown: ${text}`);
       const frame = (parent.closest("svg, [role=cell], [role=rowheader], .tl-side") ?? root).getBoundingClientRect();
       for (const box of boxes) {

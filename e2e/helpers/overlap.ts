@@ -14,7 +14,9 @@ export const overlappingText = (scope: Locator): Promise<string[]> =>
       if (!text || !parent?.checkVisibility({ opacityProperty: true, visibilityProperty: true }) || parent.closest(".unseen")) continue;
       const range = document.createRange();
       range.selectNode(node);
-      for (const box of range.getClientRects()) lines.push({ text, box, node });
+      // A range ignores that SVG narrows a text to its `textLength`.
+      const drawn = parent.hasAttribute("textLength") ? [parent.getBoundingClientRect()] : [...range.getClientRects()];
+      for (const box of drawn) lines.push({ text, box, node });
     }
     caption?.style.removeProperty("position");
 
