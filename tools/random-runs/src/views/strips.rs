@@ -224,8 +224,13 @@ fn is_hw_state_true(segment: &Segment, strips: &[Strip], expected: &[Changes], r
                 to,
                 leads,
             } => {
-                let tags = model_of(broker).and_then(|(_, changes)| tags_at(changes, event.at));
-                leads && to > from && tags.is_none_or(|tags| !tags.contains(&Tag::StaleLeader))
+                // A leader can raise its HW in the millisecond in which it is replaced.
+                let is_stale = |at| {
+                    let tags = model_of(broker).and_then(|(_, changes)| tags_at(changes, at));
+                    tags.is_some_and(|tags| tags.contains(&Tag::StaleLeader))
+                };
+                let times = [event.at.since(Millis(1)), event.at];
+                leads && to > from && !times.into_iter().all(is_stale)
             }
             _ => false,
         };
