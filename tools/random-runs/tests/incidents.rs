@@ -323,6 +323,7 @@ fn seeds_that_once_refuted_a_claim_pass() {
         5_403_420,
         5_407_194,
         5_413_512,
+        6_106_541,
     ] {
         run_seed(seed, &mut tally);
     }

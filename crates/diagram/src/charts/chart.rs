@@ -126,7 +126,7 @@ impl Chart {
         let panel = self.panel;
         let passages = Passage::all(source, panel);
         self.counts = Counts::new(&passages, panel);
-        self.labels = labels(&passages, source.timeline, panel, range);
+        self.labels = labels(&passages, source.timeline, panel, range, form);
 
         // A line also moves just after an outage begins, and just before it ends.
         let keeps_rising = |(from, to): (Millis, Millis)| {

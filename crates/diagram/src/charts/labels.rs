@@ -4,6 +4,7 @@ use highwater_core::kafka::ids::Millis;
 use highwater_i18n::{Text, say};
 use highwater_summary::LONG_WAIT;
 
+use super::Form;
 use super::counts::Passage;
 use super::incidents::WARNING_CLASS;
 use super::waits::missing_latency_label;
@@ -25,7 +26,7 @@ pub enum Label {
     /// This many sends failed, all in the same way if one is given.
     Failed(Option<NoLatency>, u64),
     NeverReadable(u64),
-    /// This many records still wait, and one of them has waited a second.
+    /// This many records still wait. During playback, one of them has waited a second.
     Waiting(u64),
     /// The consumer got nothing new for longer than any record waited.
     NothingNew(Millis),
@@ -41,6 +42,7 @@ pub(super) fn labels(
     timeline: &Timeline,
     panel: Panel,
     (from, to): (Millis, Millis),
+    form: Form,
 ) -> Vec<Label> {
     let is_drawn = |it: &&Passage| it.sent <= to && it.left.is_none_or(|at| at >= from);
     let is_lost_later = |it: &&Passage| it.sent <= to && it.lost >= Some(from);
@@ -78,8 +80,14 @@ pub(super) fn labels(
         labels.push(Label::Failed(first.failure.filter(|_| is_uniform), failed));
     }
 
+    // During playback, a healthy send would flash as waiting in any frame that catches it.
+    let least_wait = if form == Form::Full {
+        Millis(0)
+    } else {
+        LONG_WAIT
+    };
     let oldest = kept.iter().find(|it| it.left.is_none());
-    if oldest.is_some_and(|it| timeline.end.since(it.sent) >= LONG_WAIT) {
+    if oldest.is_some_and(|it| timeline.end.since(it.sent) >= least_wait) {
         labels.push(Label::Waiting(count(&kept, &|it| it.left.is_none())));
     }
 
