@@ -12,7 +12,6 @@ use crate::index::{ClusterStatus, ReplicaRole};
 use crate::interval::Period;
 use crate::losses::{LossCauses, Losses};
 use crate::outages::Service;
-use crate::prevention::Traffic;
 use crate::send_failure::SendFailure;
 use crate::{Summary, read_delay};
 
@@ -162,9 +161,9 @@ impl ServiceHistory {
         service: Service,
         waits: impl IntoIterator<Item = Period>,
     ) -> ServiceHistory {
-        let (traffic, outages) = match service {
-            Service::Writes => (Traffic::Writes, &summary.outages.writes),
-            Service::Reads => (Traffic::Reads, &summary.outages.reads),
+        let outages = match service {
+            Service::Writes => &summary.outages.writes,
+            Service::Reads => &summary.outages.reads,
         };
         let is_long = |wait: &Period| wait.length() >= LONG_WAIT;
         let ended = outages
@@ -175,7 +174,7 @@ impl ServiceHistory {
                 .map(|it| {
                     (
                         it.period,
-                        explain_outage(facts, &summary.waits, it, traffic),
+                        explain_outage(facts, &summary.waits, service, it),
                     )
                 })
                 .collect(),

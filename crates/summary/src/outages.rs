@@ -85,7 +85,7 @@ impl ServiceOutages {
 }
 
 impl Service {
-    fn client(self) -> Node {
+    pub(crate) fn client(self) -> Node {
         match self {
             Service::Writes => Node::Producer,
             Service::Reads => Node::Consumer,

@@ -324,6 +324,9 @@ fn seeds_that_once_refuted_a_claim_pass() {
         5_407_194,
         5_413_512,
         6_106_541,
+        6_107_288,
+        6_108_740,
+        6_114_446,
     ] {
         run_seed(seed, &mut tally);
     }

@@ -136,8 +136,12 @@ impl Candidate {
 
 /// The faults that the answer names for `outage`, even if it has no room for their causes: those
 /// that began it, and those that it still waited for after a client's timeout.
-fn key_faults<'a>(facts: Facts<'a>, outage: &ServiceOutage) -> Vec<&'a Interval<Fault>> {
-    let mut faults = faults_that_began(facts, outage);
+fn key_faults<'a>(
+    facts: Facts<'a>,
+    service: Service,
+    outage: &ServiceOutage,
+) -> Vec<&'a Interval<Fault>> {
+    let mut faults = faults_that_began(facts, service, outage);
     if let Some(last) = cause_after_client_timeout(outage) {
         faults.extend(faults_behind(facts, last));
     }
@@ -267,12 +271,13 @@ fn choose(facts: Facts<'_>, delays: &Delays<'_>, said: &[Finding]) -> Vec<Candid
 fn reported_outages<'a>(
     delays: &'a Delays<'a>,
     chosen: &'a [Candidate],
-) -> impl Iterator<Item = &'a ServiceOutage> {
+) -> impl Iterator<Item = (Service, &'a ServiceOutage)> {
     let is_stopped = delays.is_stopped();
     let services = [&delays.writes, &delays.reads];
     let in_tiles = services.map(|it| it.availability.longest_outage);
-    let outages = delays.writes.outages.iter().chain(delays.reads.outages);
-    outages.filter(move |outage| {
+    let writes = delays.writes.outages.iter().map(|it| (Service::Writes, it));
+    let reads = delays.reads.outages.iter().map(|it| (Service::Reads, it));
+    writes.chain(reads).filter(move |(_, outage)| {
         let needs_cause = in_tiles.contains(&Some(outage.period))
             && outage.length() >= LONG_WAIT
             && (outage.period.end.is_none() || !is_stopped);
@@ -333,9 +338,13 @@ impl<'a> UnnamedFaults<'a> {
 pub(crate) fn explain_outage(
     facts: Facts<'_>,
     waits: &Waits,
+    service: Service,
     outage: &ServiceOutage,
-    traffic: Traffic,
 ) -> Vec<Finding> {
+    let traffic = match service {
+        Service::Writes => Traffic::Writes,
+        Service::Reads => Traffic::Reads,
+    };
     let mut causes: Vec<_> = outage.causes.iter().take(MAX_CAUSES).collect();
     causes.sort_by_key(|cause| cause.start());
 
@@ -349,7 +358,7 @@ pub(crate) fn explain_outage(
         (cause.start(), finding)
     };
     let past = causes.into_iter().map(tell).collect();
-    unnamed.insert_among(past, &key_faults(facts, outage), &[])
+    unnamed.insert_among(past, &key_faults(facts, service, outage), &[])
 }
 
 /// Tells the chosen causes and the `elections` in time order, and last what is still blocked. `said`
@@ -367,7 +376,8 @@ pub(super) fn explain_delays(
     let mut lasting = Vec::new();
     let mut broken = repair::faults_to_repair(facts, delays);
     let causes = choose(facts, delays, said);
-    let reported = reported_outages(delays, &causes).flat_map(|it| key_faults(facts, it));
+    let reported = reported_outages(delays, &causes)
+        .flat_map(|(service, outage)| key_faults(facts, service, outage));
     // The sentences of a loss say what a broker lacked, but not which fault began that.
     let key_faults: Vec<_> = reported.chain(faults_that_began_loss(facts)).collect();
     for chosen in causes {
@@ -403,7 +413,11 @@ pub(super) fn explain_delays(
 
 #[cfg(test)]
 mod tests {
+    use highwater_core::scenario::parse;
+    use highwater_core::sim;
+
     use super::*;
+    use crate::Answer;
     use crate::test_runs::{under_traffic, variant};
 
     /// A finding's faults, such as "Crash 1", or else its kind.
@@ -475,6 +489,30 @@ mod tests {
             let reasons = under_traffic(settings, steps).answer.reasons;
             let told: Vec<String> = reasons.iter().map(outline).collect();
             assert_eq!(told.join(", "), expected, "{steps}");
+        }
+    }
+
+    #[test]
+    fn a_fault_that_exposes_an_older_one_begins_the_outage() {
+        let script = parse("at 1s pause-fetch 3\nat 12s kill-controller").expect("a valid script");
+        let reasons = Answer::of(&sim::run(&script)).reasons;
+        let told: Vec<String> = reasons.iter().map(outline).collect();
+        assert_eq!(told, ["Stall 3 + ControllerDown", "StillBlocked"]);
+    }
+
+    #[test]
+    fn the_loss_of_a_read_replica_begins_an_outage_that_it_had_hidden() {
+        for (step, fault) in [
+            ("stop 2", "Shutdown 2"),
+            ("kill 2", "Crash 2"),
+            ("blackhole 2", "Blackhole 2"),
+        ] {
+            let steps = format!("at 3s hold 1 consumer / at 11s {step}");
+            let reasons = under_traffic("consumer.reads.from=2", &steps)
+                .answer
+                .reasons;
+            let told: Vec<String> = reasons.iter().map(outline).collect();
+            assert!(told.iter().any(|it| it.contains(fault)), "{step}: {told:?}");
         }
     }
 }

@@ -2,13 +2,12 @@
 
 use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis};
 use highwater_core::kafka::message::Node;
-use highwater_core::kafka::partition::PartitionState;
 
 use super::{WaitCause, WaitReason};
 use crate::facts::{Facts, LONG_WAIT, NOTICEABLE, is_missing};
 use crate::index::{ClusterStatus, Fault, FaultKind};
 use crate::interval::{Interval, Period, total_length, within};
-use crate::outages::ServiceOutage;
+use crate::outages::{Service, ServiceOutage};
 use crate::waits::WaitPeriod;
 
 /// The faults that brought `found` about, in order. For a cause that outlasts the run, they are
@@ -29,9 +28,13 @@ pub fn faults_behind<'a>(facts: Facts<'a>, found: &WaitCause) -> Vec<&'a Interva
     facts.index.faults.iter().filter(applies).collect()
 }
 
-/// The faults that began `outage`, even if they were repaired or replaced before it ended. Slowdowns
-/// make acks late, but begin no outage.
-pub fn faults_that_began<'a>(facts: Facts<'a>, outage: &ServiceOutage) -> Vec<&'a Interval<Fault>> {
+/// The faults that began `outage` of `service`, even if they were repaired or replaced before it
+/// ended. Slowdowns make acks late, but begin no outage.
+pub fn faults_that_began<'a>(
+    facts: Facts<'a>,
+    service: Service,
+    outage: &ServiceOutage,
+) -> Vec<&'a Interval<Fault>> {
     let start = outage.period.start;
     let end = Some(start.plus(LONG_WAIT));
     let opening = within(&outage.periods, Period { start, end });
@@ -42,41 +45,40 @@ pub fn faults_that_began<'a>(facts: Facts<'a>, outage: &ServiceOutage) -> Vec<&'
         let mut periods = opening.chunks(1);
         periods.any(|part| time_blamed(facts, fault, &part[0].by, part) > Millis(0))
     };
-    // Nobody waits for a broker that shut down, but that changes the leader or its epoch, which can
-    // expose another problem.
-    let shuts_down = |fault: &Interval<Fault>, is_wanted: fn(&PartitionState, BrokerId) -> bool| {
-        let before = facts.partition_at(fault.start.since(Millis(1)));
-        fault.start >= recently
-            && matches!(fault.by, Fault::Broker(id, FaultKind::Shutdown) if is_wanted(before, id))
-    };
-
-    // A stale leader can serve a client long after the partition has lost its leader.
-    let cuts_client_off = |fault: &Interval<Fault>| {
-        let Fault::Broker(id, kind) = fault.by else {
-            return false;
-        };
-        fault.start >= recently
-            && matches!(kind.peer(), Some(Node::Producer | Node::Consumer))
-            && facts.index.at(fault.start).leaders.contains(id)
-    };
 
     let all = facts.index.faults.iter();
     let earlier = all.filter(|it| it.start <= start && !it.by.is_slowdown());
+    let is_recent = |fault: &&Interval<Fault>| fault.start >= recently;
     let mut faults: Vec<_> = earlier
         .clone()
         .filter(|it| {
-            is_behind_opening(it)
-                || cuts_client_off(it)
-                || shuts_down(it, |of, id| of.leader == Some(id))
+            is_behind_opening(it) || (is_recent(it) && takes_broker_from(facts, service, it))
         })
         .collect();
-    if faults.is_empty() {
-        faults.extend(earlier.filter(|it| shuts_down(it, |of, id| of.isr.contains(id))));
+    let latest = faults.last().map(|it| it.start);
+    faults.retain(|it| is_recent(it) || Some(it.start) == latest);
+
+    // Those faults may have been harmless until a later one exposed them.
+    faults.extend(earlier.filter(|it| is_recent(it) && Some(it.start) > latest));
+    faults
+}
+
+/// Whether `fault` took away a broker that could serve the client of `service`. The client may then
+/// wait for something else, which a stale leader or a read replica had hidden from it.
+fn takes_broker_from(facts: Facts<'_>, service: Service, fault: &Interval<Fault>) -> bool {
+    let Fault::Broker(id, kind) = fault.by else {
+        return false;
+    };
+    let client = service.client();
+    if kind == FaultKind::Stall || kind.peer().is_some_and(|peer| peer != client) {
+        return false;
     }
 
-    let since = faults.last().map_or(recently, |it| it.start.min(recently));
-    faults.retain(|it| it.start >= since);
-    faults
+    let before = facts.index.at(fault.start.since(Millis(1)));
+    let messages = &facts.run.messages;
+    let sent = &messages[..messages.partition_point(|it| it.sent_at <= fault.start)];
+    let last_request = sent.iter().rfind(|it| it.message.from == client);
+    before.leaders.contains(id) || last_request.is_some_and(|it| it.message.to == Node::Broker(id))
 }
 
 /// The faults that kept the first lost record from the ISR, and from the next leader. A slowdown
