@@ -86,7 +86,7 @@ pub fn conclude_held_hw(
     };
     let have_left = period.end.is_some() && left == brokers;
     let removal_timeout = match proposed_isr_shrink_rule(facts.events_during(period), &brokers) {
-        _ if !have_left => None,
+        _ if !have_left || awaits_other_replica(facts, period, &brokers) => None,
         Some(Rule::LagMessages) => return WaitReason::TooFarBehind(brokers).into(),
         _ if brokers
             .iter()
@@ -112,6 +112,26 @@ pub fn conclude_held_hw(
         removed: removal_timeout.is_some(),
     };
     cause.with_timeout(timeout)
+}
+
+/// Whether the HW stayed below min ISR after `period`, until a replica other than the `removed` ones
+/// joined. The time of their removal then decided nothing.
+fn awaits_other_replica(facts: Facts<'_>, period: &WaitPeriod, removed: &BrokerSet) -> bool {
+    let end = period.end_or_forever();
+    let state = facts.state_at(end);
+    let controller = &state.cluster().controller;
+    let isr = &controller.partition.isr;
+    if !facts.settings().rules.hw_gated_by_min_isr
+        || isr.len() >= controller.effective_min_isr() as usize
+    {
+        return false;
+    }
+
+    let joins = facts
+        .index
+        .spans(|status| Some(status.partition.isr.minus(isr)).filter(|joined| !joined.is_empty()));
+    let first = joins.iter().find(|join| join.start > end);
+    first.is_some_and(|join| join.by.minus(removed) == join.by)
 }
 
 /// Whether the `followers` that the controller removed at the end of `period` advanced the HW before
