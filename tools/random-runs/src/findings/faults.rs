@@ -39,10 +39,12 @@ impl History<'_> {
             let at = self.run.events[append.event.0 as usize].at;
             append.records.clone().any(|record| self.is_gone(record)) && was_in(at, Some(at))
         };
+        // An outage can begin during the idle polling that follows the end of the run.
+        let last_event = self.run.events.last().map(|event| event.at);
         Window::at_end(self).had_fault(fault)
             || delays
                 .iter()
-                .any(|it| was_in(it.start, it.end.or(Some(self.run.end))))
+                .any(|it| was_in(it.start, it.end.or(last_event)))
             || self.appends.iter().any(began_loss)
     }
 
