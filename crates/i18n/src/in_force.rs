@@ -1,10 +1,11 @@
 //! Notes on settings that have no effect, or whose effect differs from their configured value.
 
-use highwater_core::kafka::broker::Broker;
+use std::collections::BTreeSet;
+
 use highwater_core::kafka::record::Payload;
 use highwater_core::kafka::settings::Acks;
 use highwater_core::scenario::value::{Action, Produce, Scenario};
-use highwater_core::sim::{self, Run};
+use highwater_core::sim::Run;
 
 use super::Text;
 use crate::say;
@@ -42,21 +43,17 @@ pub fn not_in_force(text: &Text, run: &Run) -> Vec<String> {
     sentences
 }
 
+/// Whether any replica ends with the same batch twice.
 fn has_duplicate(run: &Run) -> bool {
-    // A log in the order sent has none, which saves judging the run a second time.
-    let is_in_order = |broker: &Broker| {
-        let firsts = broker
-            .log
-            .batches()
-            .iter()
-            .filter_map(|it| match it.payload {
-                Payload::Records { first } => Some(first),
-                _ => None,
-            });
-        firsts.is_sorted_by(|a, b| a < b)
-    };
-    !run.last().cluster().brokers.iter().all(is_in_order)
-        && sim::verdict(run).records.iter().any(|r| r.duplicated)
+    run.last().cluster().brokers.iter().any(|broker| {
+        let batches = broker.log.batches().iter();
+        let mut firsts = batches.filter_map(|it| match it.payload {
+            Payload::Records { first } => Some(first),
+            _ => None,
+        });
+        let mut seen = BTreeSet::new();
+        firsts.any(|first| !seen.insert(first))
+    })
 }
 
 /// Whether the script has produce steps and each sets its own `acks`. Resends inherit `acks`, so
@@ -79,6 +76,7 @@ fn every_call_has_acks(scenario: &Scenario) -> bool {
 mod tests {
     use super::*;
     use highwater_core::scenario::{names, parse};
+    use highwater_core::sim;
 
     #[test]
     fn a_setting_without_effect_is_said_and_one_in_force_is_not() {
