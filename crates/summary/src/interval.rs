@@ -36,7 +36,7 @@ impl Period {
         self.end.unwrap_or(FOREVER)
     }
 
-    pub(crate) fn contains(self, at: Millis) -> bool {
+    pub fn contains(self, at: Millis) -> bool {
         (self.start..self.end_or_forever()).contains(&at)
     }
 

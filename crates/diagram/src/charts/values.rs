@@ -103,9 +103,7 @@ fn describe_strip(
     let mut words: Vec<String> = facts.map(|fact| fact.name.clone()).collect();
 
     // A former leader has no HW lag until it fetches again.
-    let has_led = |&(id, term): &(BrokerId, Period)| {
-        Some(id) == strip.broker && term.start <= at && term.end.is_none_or(|end| at < end)
-    };
+    let has_led = |&(id, term): &(BrokerId, Period)| Some(id) == strip.broker && term.contains(at);
     if let Some(broker) = strip.broker
         && strip.lag_in(segment).is_some()
         && !timeline.progress.terms.iter().any(has_led)

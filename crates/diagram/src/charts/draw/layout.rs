@@ -7,6 +7,7 @@ use super::{ChartWriter, LINE_HEIGHT, MARGIN, TIME_AXIS_HEIGHT, TextKind, length
 use crate::charts::PlotSize;
 use crate::charts::chart::Chart;
 use crate::charts::legend::LegendEntry;
+use crate::charts::strips::Strip;
 use crate::view::Panel;
 
 /// From this width on, the charts of one run stand side by side.
@@ -66,14 +67,8 @@ impl ChartWriter<'_> {
 
     /// The width left of the time axis, for the strips' names and the labels of a y axis.
     pub(super) fn left_margin(&self, has_names: bool, has_values: bool) -> i32 {
-        let names = self.run.strips.iter().filter(|_| has_names).map(|strip| {
-            let name = if self.has_full_names() {
-                &strip.name
-            } else {
-                &strip.short_name
-            };
-            TextKind::Name("").width(name) + 5
-        });
+        let strips = self.run.strips.iter().filter(|_| has_names);
+        let names = strips.map(|strip| TextKind::Name("").width(self.name_of(strip)) + 5);
         // Room for three digits keeps the axis in place during live play.
         let highest = self
             .charts
@@ -85,8 +80,12 @@ impl ChartWriter<'_> {
         names.chain(values).fold(MARGIN, i32::max)
     }
 
-    pub(super) fn has_full_names(&self) -> bool {
-        length(&self.column) >= FULL_NAMES_WIDTH
+    pub(super) fn name_of<'s>(&self, strip: &'s Strip) -> &'s str {
+        if length(&self.column) >= FULL_NAMES_WIDTH {
+            &strip.name
+        } else {
+            &strip.short_name
+        }
     }
 
     /// Returns the bottom edge, and the legend entries of the words that the strips had no room for.

@@ -68,11 +68,7 @@ impl<'a> ChartWriter<'a> {
         has_lags: bool,
     ) -> Vec<LegendEntry> {
         let strip = &self.run.strips[index];
-        let name = if self.has_full_names() {
-            &strip.name
-        } else {
-            &strip.short_name
-        };
+        let name = self.name_of(strip);
         let middle = (y.start + y.end) / 2 + 4;
         self.write_text(
             TextKind::Name(&strip.class),
