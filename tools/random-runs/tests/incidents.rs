@@ -327,6 +327,8 @@ fn seeds_that_once_refuted_a_claim_pass() {
         6_107_288,
         6_108_740,
         6_114_446,
+        6_114_922,
+        5_404_641,
     ] {
         run_seed(seed, &mut tally);
     }
