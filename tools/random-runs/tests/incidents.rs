@@ -114,6 +114,17 @@ fn a_cause_names_only_a_setting_that_decided_the_wait() {
 }
 
 #[test]
+fn the_timeout_of_a_removal_is_named_if_another_replica_joins_at_once() {
+    let scenario = script(
+        "set client=java / at 5.3s stop 3 / at 9.5s kill 2 / at 9.5s produce \
+         / at 12s start 2 no-wait / at 18s start 3 no-wait",
+    );
+    let named = settings_named_as_cause(&scenario);
+    assert_eq!(named, ["broker.session.timeout.ms"]);
+    assert_eq!(check_settings_named_as_cause(&scenario), Ok(1));
+}
+
+#[test]
 fn a_timeout_that_no_script_can_vary_is_not_counted() {
     let scenario = script("set acks=1 / at 1s isolate 1 / at 6m check");
     let named = settings_named_as_cause(&scenario);

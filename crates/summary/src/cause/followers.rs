@@ -8,7 +8,7 @@ use highwater_core::kafka::message::Node;
 use super::clients::{has_fetch_wait_expired, last_redirect};
 use super::leader::{session_timeout, waited_for_session};
 use super::{FollowerFault, WaitCause, WaitReason};
-use crate::facts::Facts;
+use crate::facts::{Facts, NOTICEABLE};
 use crate::interval::Interval;
 use crate::timeout::Timeout;
 use crate::waits::WaitPeriod;
@@ -114,24 +114,22 @@ pub fn conclude_held_hw(
     cause.with_timeout(timeout)
 }
 
-/// Whether the HW stayed below min ISR after `period`, until a replica other than the `removed` ones
-/// joined. The time of their removal then decided nothing.
+/// Whether the ISR stayed below min ISR for a noticeable time after `period`, until a replica other
+/// than the `removed` ones joined. The time of their removal then decided nothing.
 fn awaits_other_replica(facts: Facts<'_>, period: &WaitPeriod, removed: &BrokerSet) -> bool {
     let end = period.end_or_forever();
-    let state = facts.state_at(end);
-    let controller = &state.cluster().controller;
-    let isr = &controller.partition.isr;
-    if !facts.settings().rules.hw_gated_by_min_isr
-        || isr.len() >= controller.effective_min_isr() as usize
-    {
-        return false;
-    }
-
+    let isr = &facts.partition_at(end).isr;
     let joins = facts
         .index
         .spans(|status| Some(status.partition.isr.minus(isr)).filter(|joined| !joined.is_empty()));
     let first = joins.iter().find(|join| join.start > end);
-    first.is_some_and(|join| join.by.minus(removed) == join.by)
+    let other_joins_later = first.is_some_and(|join| {
+        join.start.since(end) >= NOTICEABLE && join.by.minus(removed) == join.by
+    });
+
+    other_joins_later
+        && facts.settings().rules.hw_gated_by_min_isr
+        && isr.len() < facts.state_at(end).cluster().controller.effective_min_isr() as usize
 }
 
 /// Whether the `followers` that the controller removed at the end of `period` advanced the HW before
