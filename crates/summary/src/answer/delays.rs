@@ -5,7 +5,7 @@ use std::cmp::Reverse;
 use highwater_core::kafka::ids::Millis;
 
 use super::service::{Delays, ServiceDelays};
-use super::{Part, Period, repair};
+use super::{Period, repair};
 use crate::cause::{
     WaitCause, WaitReason, faults_behind, faults_that_began, faults_that_began_loss,
 };
@@ -57,7 +57,7 @@ impl Candidate {
             .iter()
             .map(|(period, causes)| (*period, causes, None));
 
-        let traffic = traffic_of(service);
+        let traffic = traffic_of(service.kind);
         let mut all = Vec::new();
         for (delay, causes, outage) in outages.chain(wait) {
             let last = outage.and_then(cause_after_client_timeout);
@@ -105,7 +105,7 @@ impl Candidate {
         let is_repaired = faults_behind(facts, &cause).last()?.end.is_some();
         is_repaired.then(|| Candidate {
             cause,
-            traffic: traffic_of(service),
+            traffic: traffic_of(service.kind),
             delay: first.period(),
             is_outage: true,
             is_idle: outage.is_idle,
@@ -199,11 +199,10 @@ fn waiting_clients(waits: &Waits, found: &WaitCause, traffic: Traffic) -> Traffi
     }
 }
 
-fn traffic_of(service: &ServiceDelays<'_>) -> Traffic {
-    if service.part == Part::Writes {
-        Traffic::Writes
-    } else {
-        Traffic::Reads
+fn traffic_of(service: Service) -> Traffic {
+    match service {
+        Service::Writes => Traffic::Writes,
+        Service::Reads => Traffic::Reads,
     }
 }
 
@@ -341,10 +340,7 @@ pub(crate) fn explain_outage(
     service: Service,
     outage: &ServiceOutage,
 ) -> Vec<Finding> {
-    let traffic = match service {
-        Service::Writes => Traffic::Writes,
-        Service::Reads => Traffic::Reads,
-    };
+    let traffic = traffic_of(service);
     let mut causes: Vec<_> = outage.causes.iter().take(MAX_CAUSES).collect();
     causes.sort_by_key(|cause| cause.start());
 

@@ -159,11 +159,11 @@ fn service_outage_findings(
         }
 
         findings.push(Finding::Outage {
-            part: service.part,
+            part: service.part(),
             period: outage.period,
             is_idle: outage.is_idle,
             is_longest,
-            only_acks_all: service.part == Part::Writes && facts.has_ack_during(outage.period),
+            only_acks_all: service.part() == Part::Writes && facts.has_ack_during(outage.period),
         });
         findings.extend(cause_findings(&outage.causes));
     }

@@ -152,7 +152,7 @@ impl Delays<'_> {
 
 /// The service outages and record waits from which one [`Availability`] is computed.
 pub(super) struct ServiceDelays<'a> {
-    pub part: Part,
+    pub kind: Service,
     pub availability: Availability,
     pub outages: &'a [ServiceOutage],
     pub waits: Vec<RecordWait<'a>>,
@@ -168,13 +168,9 @@ impl<'a> ServiceDelays<'a> {
         outages: &'a [ServiceOutage],
         run_waits: &'a Waits,
     ) -> ServiceDelays<'a> {
-        let (part, waits, frozen_hw) = match service {
-            Service::Writes => (Part::Writes, delay::ack_waits(facts), None),
-            Service::Reads => (
-                Part::Reads,
-                delay::read_waits(facts),
-                FrozenHw::at_end(facts),
-            ),
+        let (waits, frozen_hw) = match service {
+            Service::Writes => (delay::ack_waits(facts), None),
+            Service::Reads => (delay::read_waits(facts), FrozenHw::at_end(facts)),
         };
         let periods = run_waits.periods(service);
         let outage = outages::longest(outages);
@@ -186,7 +182,7 @@ impl<'a> ServiceDelays<'a> {
             Some(outage) if outage.endless => None,
             Some(_) => Some(service.recovery(facts)),
             None => wait
-                .filter(|wait| part == Part::Reads && wait.period.end.is_none())
+                .filter(|wait| service == Service::Reads && wait.period.end.is_none())
                 .map(|_| facts.run.outlook().records),
         };
         let mut availability = Availability {
@@ -217,12 +213,20 @@ impl<'a> ServiceDelays<'a> {
             .or(longer_wait.as_ref().map(|(_, causes)| causes));
         availability.timeout = causes.and_then(|causes| causes.first()?.timeout);
         ServiceDelays {
-            part,
+            kind: service,
             availability,
             outages,
             waits,
             periods,
             longer_wait,
+        }
+    }
+
+    /// The part of the answer that reports these delays.
+    pub fn part(&self) -> Part {
+        match self.kind {
+            Service::Writes => Part::Writes,
+            Service::Reads => Part::Reads,
         }
     }
 
