@@ -30,6 +30,18 @@ pub fn reveal_unless_passed(selector: &'static str) {
     });
 }
 
+/// Scrolls back to the first match of `selector` in the next frame, if its top is then above the
+/// screen.
+pub fn reveal_if_passed(selector: &'static str) {
+    request_animation_frame(move || {
+        if let Some(element) = find(selector)
+            && element.get_bounding_client_rect().top() < 0.0
+        {
+            bring_into_view(&element);
+        }
+    });
+}
+
 /// Scrolls just far enough to show the first match of each selector in turn. If they do not fit
 /// together, the last one wins.
 pub fn to_each(selectors: &[&str]) {
