@@ -47,6 +47,10 @@ pub fn follow_walkthrough(player: WalkthroughPlayer, number: usize) {
         move || player.is_at_question(),
         move || {
             focus::without_scrolling(&format!("question-{number}-choices"));
+            // In one column, the question pushes the cluster down. As much of it as fits stays in view.
+            if has_one_column() && !is_framed() {
+                scroll::to_each(&[".walk-stage", ".lesson-question"]);
+            }
             reveal(&[".question .question-actions", ".question legend"]);
         },
     );
