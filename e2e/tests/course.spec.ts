@@ -559,8 +559,18 @@ async function tabTo(page: Page, target: Locator): Promise<void> {
   await expect(target).toBeFocused();
 }
 
+/** Presses the button that stands in for the submit button while a question's choices are below the screen. */
+async function scrollToQuestion(page: Page): Promise<void> {
+  const cue = page.locator(".lesson-asking .lesson-cue");
+  while (await cue.isVisible()) {
+    await cue.press("Enter");
+    await settle(page);
+  }
+}
+
 /** Answers the open question, or presses the button that starts or continues the step. Returns whether there was either. */
 async function playByKeyboard(page: Page): Promise<boolean> {
+  await scrollToQuestion(page);
   const choice = page.locator(".question input:enabled:visible").first();
   const start = page.locator(".question button.main, .main.lesson-live").filter({ visible: true });
   if (!(await start.count())) return false;
@@ -603,7 +613,7 @@ for (const language of ["en", "ko", "zh"]) {
         await link.press("Enter");
         await expect(page.getByRole("heading", { level: 2 }).first()).toBeFocused();
         do {
-          if (await page.locator(".question button.main").isVisible()) {
+          if (await page.locator(".question button.main, .lesson-asking .lesson-cue").filter({ visible: true }).count()) {
             await setPhoneHeight(844);
             await expectQuestionClearOfPicture(page);
             await setPhoneHeight(664);
