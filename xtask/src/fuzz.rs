@@ -87,3 +87,21 @@ fn fuzz_parser(sh: &Shell, target: &str, max_input_bytes: &str, executions: &str
     .run()?;
     Ok(())
 }
+
+#[cfg(test)]
+mod tests {
+    /// The targets have their own workspace, which only `--full` builds.
+    #[test]
+    fn the_lock_file_of_the_targets_has_the_projects_version() {
+        let lock = include_str!("../../tools/fuzz/Cargo.lock");
+        let mut entry = lock
+            .lines()
+            .skip_while(|line| *line != r#"name = "fuzz-checks""#);
+        let expected = format!(r#"version = "{}""#, env!("CARGO_PKG_VERSION"));
+        assert_eq!(
+            entry.nth(1),
+            Some(expected.as_str()),
+            "run `cargo update --workspace` in tools/fuzz"
+        );
+    }
+}
