@@ -38,6 +38,20 @@ async function expectPicture(picture: Locator, width: number): Promise<void> {
   expect((await picture.boundingBox())?.width, "the picture is not shrunk much").toBeGreaterThan(0.75 * width);
 }
 
+/** The blank px below an element's last line. Unlike the element's height, this does not depend on the font. */
+function spaceBelowText(element: Locator): Promise<number> {
+  return element.evaluate((root) => {
+    const texts = document.createTreeWalker(root, NodeFilter.SHOW_TEXT);
+    const range = document.createRange();
+    let bottom = 0;
+    while (texts.nextNode()) {
+      range.selectNode(texts.currentNode);
+      bottom = Math.max(bottom, range.getBoundingClientRect().bottom);
+    }
+    return root.getBoundingClientRect().bottom - bottom;
+  });
+}
+
 test("the widget files work below a sub-path of another site, in three languages", async ({ page, site, watched, baseURL }, info) => {
   await openGallery(page);
   const [download] = await Promise.all([page.waitForEvent("download"), page.getByRole("link", { name: "Download the widget files" }).click()]);
@@ -127,7 +141,7 @@ for (const [kind, platform, words, tags] of [
     const plain = await browser.newPage({ javaScriptEnabled: false });
     await plain.goto(url);
     await expectText(plain.getByRole("main"));
-    expect((await plain.locator("highwater-lab, div:has(> iframe)").boundingBox())?.height, "no room is kept for the widget").toBeLessThan(350);
+    expect(await spaceBelowText(plain.locator("highwater-lab, div:has(> iframe)")), "no room is kept for the widget").toBeLessThan(25);
     await plain.close();
   });
 }
