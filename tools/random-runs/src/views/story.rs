@@ -111,6 +111,8 @@ fn check_story_shows_outages(
                 continue;
             };
 
+            // A reason can follow a colon, and its "for" introduces no duration.
+            let words = words.split_once(": ").map_or(words, |(state, _)| state);
             let length = words.split_once(" for ").or(words.split_once(" after "));
             let end = length.map(|(_, length)| (row.heading.number, length.to_owned()));
             let continues = words.contains("resume") || words.contains("still");
