@@ -254,6 +254,14 @@ pub struct SendLatency {
     pub loss: Option<EventId>,
 }
 
+impl SendLatency {
+    /// When the producer stopped waiting for the batch, with or without an ack.
+    pub(crate) fn finished_at(&self) -> Option<Millis> {
+        let acked = self.ack.ok().map(|wait| self.at.plus(wait));
+        acked.or(self.ended_without_ack)
+    }
+}
+
 /// Why a send has no acknowledgement latency or no read latency to plot.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum NoLatency {

@@ -78,7 +78,7 @@ impl Passage {
 
     fn of(send: &SendLatency, source: &Source<'_>, panel: Panel) -> Passage {
         let after = |wait| send.at.plus(wait);
-        let answered = send.ack.ok().map(after).or(send.ended_without_ack);
+        let answered = send.finished_at();
         let (left, failure) = match (panel, send.ack, send.readable) {
             (Panel::Acks, Ok(_) | Err(NoLatency::NotRequested), _) => (answered, None),
             (Panel::Acks, Err(why), _) => (answered, Some(why)),

@@ -78,6 +78,7 @@ pub(super) fn periods(source: &Source<'_>) -> Vec<(Millis, Millis, HwState)> {
         .collect();
     let rises = Rises::of(timeline);
     let pauses = rises.pauses();
+    let idle = idle_periods(timeline, rises.shortest_pause);
 
     let mut changes: Vec<Millis> = leaders.iter().map(|it| it.start).collect();
     let periods = spans.iter().map(|it| (it.start, it.end));
@@ -87,6 +88,7 @@ pub(super) fn periods(source: &Source<'_>) -> Vec<(Millis, Millis, HwState)> {
     changes.extend(
         pauses
             .iter()
+            .chain(&idle)
             .flat_map(|&(from, to)| [from, to])
             .filter(|at| *at < timeline.end),
     );
@@ -97,7 +99,7 @@ pub(super) fn periods(source: &Source<'_>) -> Vec<(Millis, Millis, HwState)> {
         let leaders = value_at(&leaders, from);
         let current = || spans.iter().filter(|span| span.overlaps(from, from));
         let find = |kind| current().find(|span| span.kind == kind);
-        let is_paused = pauses.iter().any(|pause| pause.0 <= from && to <= pause.1);
+        let is_within = |all: &[(Millis, Millis)]| all.iter().any(|it| it.0 <= from && to <= it.1);
 
         if find(SpanKind::NoLeader).is_some() {
             let has_acting_leader = leaders.has_acting_leader;
@@ -132,10 +134,8 @@ pub(super) fn periods(source: &Source<'_>) -> Vec<(Millis, Millis, HwState)> {
             .iter()
             .rfind(|(at, _)| *at <= from)
         {
-            _ if !is_paused => HwState::Rising,
-            Some(&(_, target))
-                if leaders.stale.contains(target) && is_sending(timeline, from, to) =>
-            {
+            _ if !is_within(&pauses) => HwState::Rising,
+            Some(&(_, target)) if leaders.stale.contains(target) && !is_within(&idle) => {
                 HwState::ProducerAtStaleLeader(target)
             }
             _ => HwState::Still,
@@ -144,14 +144,19 @@ pub(super) fn periods(source: &Source<'_>) -> Vec<(Millis, Millis, HwState)> {
     rises.judge(periods)
 }
 
-/// Whether the producer has a send in progress at any time from `from` to `to`.
-fn is_sending(timeline: &Timeline, from: Millis, to: Millis) -> bool {
-    let mut earlier = timeline.sends.iter().take_while(|send| send.at <= to);
-    earlier.any(|send| match send.ack {
-        Ok(wait) => send.at.plus(wait) > from,
-        Err(NoLatency::Pending) => true,
-        Err(_) => send.ended_without_ack > Some(from),
-    })
+/// The periods longer than `shortest` in which the producer has no send in progress. A send that
+/// never left the producer does not count.
+fn idle_periods(timeline: &Timeline, shortest: Millis) -> Vec<(Millis, Millis)> {
+    let mut gaps = Vec::new();
+    let mut busy_until = Millis(0);
+    let sends = timeline.sends.iter();
+    for send in sends.filter(|send| send.ack != Err(NoLatency::NotDelivered)) {
+        gaps.push((busy_until, send.at));
+        busy_until = busy_until.max(send.finished_at().unwrap_or(timeline.end));
+    }
+    gaps.push((busy_until, timeline.end));
+    gaps.retain(|(from, to)| to.since(*from) > shortest);
+    gaps
 }
 
 /// The times at which the HW rose.

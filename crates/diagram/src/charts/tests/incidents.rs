@@ -1,5 +1,7 @@
 //! What the three charts say about typical incidents under traffic.
 
+use highwater_core::kafka::ids::BrokerId;
+
 use super::*;
 
 const TRAFFIC: &str = "at 0 traffic every 500ms for 40s";
@@ -178,6 +180,27 @@ fn a_stale_leaders_losses_are_one_shape_and_its_successor_lacks_only_the_first()
             .collect();
         assert_eq!(shapes, [(44, 28)]);
     }
+}
+
+#[test]
+fn a_producer_sends_to_a_stale_leader_only_until_its_last_send_ends() {
+    let periods = |script: &str| -> Vec<(u64, u64)> {
+        let charts = charts(&run(&script.replace(" / ", "\n")));
+        let sending = State::Hw(HwState::ProducerAtStaleLeader(BrokerId(1)));
+        let segments = charts.strips(0)[0].segments.iter();
+        segments
+            .filter(|it| it.state == sending)
+            .map(|it| (it.from.0 / 1_000, it.to.0 / 1_000))
+            .collect()
+    };
+
+    // Broker 2 is elected at 10 s, and the request times out after 30 s.
+    let unanswered = "at 1.2s blackhole 1 / at 3s produce / at 90s check";
+    assert_eq!(periods(unanswered), [(10, 33)]);
+
+    // The time between two sends is no pause, but the end of the traffic is.
+    let acked = "set acks=1 / at 0 traffic every 500ms for 20s / at 1.2s isolate 1 / at 90s check";
+    assert_eq!(periods(acked), [(10, 20)]);
 }
 
 #[test]
