@@ -341,6 +341,7 @@ fn seeds_that_once_refuted_a_claim_pass() {
         6_114_922,
         5_404_641,
         1_799_038_482,
+        1_799_038_731,
         1_799_047_985,
     ] {
         run_seed(seed, &mut tally);

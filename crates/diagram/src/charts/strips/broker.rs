@@ -14,7 +14,7 @@ pub struct BrokerState {
     pub trouble: Option<Trouble>,
     pub is_in_isr: bool,
     pub is_in_elr: bool,
-    /// Whether the leader's HW waits for this follower, for a second or more.
+    /// Whether the elected leader's HW waits for this broker, for a second or more.
     pub blocks_hw: bool,
     /// Whether its removal from the ISR ended such a wait, and its fault is still the same.
     pub has_left_isr: bool,
@@ -115,8 +115,9 @@ pub(super) fn periods(source: &Source<'_>, broker: BrokerId) -> Vec<(Millis, Mil
             term = None;
         }
 
-        let leads = matches!(state.role, ReplicaRole::Leader | ReplicaRole::StaleLeader);
-        state.blocks_hw = !leads && holds.iter().any(|hold| hold.overlaps(from, from));
+        // The elected leader also waits for a stale one, which is in its ISR but does not fetch.
+        let is_elected = state.role == ReplicaRole::Leader;
+        state.blocks_hw = !is_elected && holds.iter().any(|hold| hold.overlaps(from, from));
         if state.is_in_isr {
             blocked_with = state.blocks_hw.then_some(state.trouble);
         } else if !state.blocks_hw {

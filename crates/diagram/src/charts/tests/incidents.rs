@@ -204,6 +204,27 @@ fn a_producer_sends_to_a_stale_leader_only_until_its_last_send_ends() {
 }
 
 #[test]
+fn a_stale_leader_blocks_the_hw_of_its_successor() {
+    let steps = "at 5s hold-metadata 1 / at 6.2s reassign 2,1,3 / at 7.2s elect preferred \
+        / at 8.2s cut producer 1";
+    let charts = incident("", steps);
+    let [hw, stale, ..] = charts.strips(0) else {
+        panic!("the strips are missing");
+    };
+    let waiting = State::Hw(HwState::WaitsFor([BrokerId(1)].into_iter().collect()));
+    let wait = hw.segments.iter().find(|it| it.state == waiting).unwrap();
+
+    let segment = stale.segment_at(wait.from).unwrap();
+    assert!(matches!(segment.state, State::Broker(own) if own.blocks_hw));
+    assert!(
+        segment
+            .facts
+            .iter()
+            .any(|it| it.name == "thinks it still leads")
+    );
+}
+
+#[test]
 fn a_lasting_outage_is_not_labelled_with_an_earlier_shorter_wait() {
     let charts = incident("", "at 8s kill 2 / at 20s kill 3");
     assert_eq!(labels(&charts, Panel::Acks), ["41 failed"]);
