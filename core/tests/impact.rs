@@ -2,8 +2,10 @@
 
 use highwater_core::check::random;
 use highwater_core::kafka::context::Context;
+use highwater_core::kafka::event::{Event, EventKind};
 use highwater_core::kafka::ids::Millis;
 use highwater_core::kafka::message::Node;
+use highwater_core::scenario::parse;
 use highwater_core::sim::impact::{Blocker, Delivery, OutageKind, Wait};
 use highwater_core::sim::{self, Instant, Run, Simulation};
 
@@ -157,4 +159,23 @@ fn waits_match_the_verdict_and_the_states() {
         follower_holds > test_sample::floor(50),
         "only {follower_holds} holds"
     );
+}
+
+#[test]
+fn a_record_that_the_leader_serves_instead_of_a_follower_is_no_longer_hidden() {
+    // Broker 3 lacks m1, so it rejects the fetch for m2, and the consumer goes back to the leader.
+    let script = "set acks=1 consumer.reads.from=3
+        at 0 kill 3
+        at 12s produce
+        at 13s pause-fetch 3
+        at 13s start 3
+        at 20s produce";
+    let run = sim::run(&parse(script).unwrap());
+    let is_read = |event: &&Event| matches!(event.kind, EventKind::Consumed { .. });
+    let last_read = run.events.iter().rfind(is_read).unwrap().at;
+    assert!(last_read > Millis(20_000));
+
+    let impact = sim::impact(&run);
+    let hidden = impact.record(2).unwrap().hidden.as_ref().unwrap();
+    assert!(hidden.end.is_some_and(|end| end <= last_read), "{hidden:?}");
 }

@@ -343,6 +343,7 @@ fn seeds_that_once_refuted_a_claim_pass() {
         1_799_038_482,
         1_799_038_731,
         1_799_047_985,
+        1_799_107_574,
     ] {
         run_seed(seed, &mut tally);
     }

@@ -233,6 +233,8 @@ pub(super) fn writes(run: &Run, verdict: &Verdict) -> Vec<Write> {
     let sends = sends(run);
     let is_election = |event: &&Event| matches!(event.kind, EventKind::BecameLeader { .. });
     let elections: Vec<&Event> = run.events.iter().filter(is_election).collect();
+    let is_read = |event: &&Event| matches!(event.kind, EventKind::Consumed { .. });
+    let reads: Vec<&Event> = run.events.iter().filter(is_read).collect();
 
     let mut writes: Vec<Write> = Vec::new();
     let mut last_sent = None;
@@ -241,7 +243,7 @@ pub(super) fn writes(run: &Run, verdict: &Verdict) -> Vec<Write> {
             continue;
         };
         let aborted_at = aborted_at(run, record);
-        let hidden = hidden_wait(run, record, aborted_at, &elections);
+        let hidden = hidden_wait(run, record, aborted_at, &elections, &reads);
         let is_same_send = last_sent.replace(record.sent) == Some(record.sent);
         match writes.last_mut() {
             Some(last) if is_same_send && last.hidden == hidden => last.records.end += 1,
@@ -300,6 +302,7 @@ fn hidden_wait(
     record: &RecordVerdict,
     aborted_at: Option<Millis>,
     elections: &[&Event],
+    reads: &[&Event],
 ) -> Option<Wait> {
     let (first, last) = (record.appended.first()?, record.appended.last()?);
     let conditions = &run.conditions;
@@ -339,13 +342,23 @@ fn hidden_wait(
         .iter()
         .rfind(|append| append.since.at <= end)
         .unwrap_or(first);
-    extend_for_read_replica(&mut wait, run, copy);
+    extend_for_read_replica(&mut wait, run, copy, reads);
     Some(wait)
 }
 
 /// Extends `wait` for as long as the follower that the consumer reads from does not serve `copy`.
-fn extend_for_read_replica(wait: &mut Wait, run: &Run, copy: &AppendFact) {
-    for (replica, until) in run.conditions.read_replica.between(wait.reached(), FOREVER) {
+fn extend_for_read_replica(wait: &mut Wait, run: &Run, copy: &AppendFact, reads: &[&Event]) {
+    let start = wait.reached();
+    let reads = &reads[reads.partition_point(|event| event.at < start)..];
+
+    // A consumer that is ahead of the follower's log gets the record from the leader instead.
+    let has_copy = |event: &&&Event| matches!(event.kind, EventKind::Consumed { from, to, .. } if (from..to).contains(&copy.offset));
+    let received = reads
+        .iter()
+        .find(has_copy)
+        .map_or(FOREVER, |event| event.at);
+
+    for (replica, until) in run.conditions.read_replica.between(start, received) {
         match *replica {
             Some(replica) if replica.readable <= copy.offset => {
                 wait.extend(until, &Blocker::FollowerHw(replica.broker))
@@ -353,7 +366,7 @@ fn extend_for_read_replica(wait: &mut Wait, run: &Run, copy: &AppendFact) {
             Some(replica) if replica.waiting_at.is_some_and(|at| at <= copy.offset) => {
                 wait.extend(until, &Blocker::FetchWait(replica.broker))
             }
-            None if is_only_redirected(run, wait.reached(), until) => {}
+            None if is_only_redirected(reads, wait.reached(), until) => {}
             _ => break,
         }
     }
@@ -361,12 +374,9 @@ fn extend_for_read_replica(wait: &mut Wait, run: &Run, copy: &AppendFact) {
 
 /// Whether the leader sent the consumer on to a follower at `until`, without having served it any
 /// record since `from`.
-fn is_only_redirected(run: &Run, from: Millis, until: Millis) -> bool {
-    until.since(from) <= MAX_REDIRECT_TIME
-        && !run.events[run.events.partition_point(|event| event.at < from)..]
-            .iter()
-            .take_while(|event| event.at <= until)
-            .any(|event| matches!(event.kind, EventKind::Consumed { .. }))
+fn is_only_redirected(reads: &[&Event], from: Millis, until: Millis) -> bool {
+    let next_read = reads.iter().find(|event| event.at >= from);
+    until.since(from) <= MAX_REDIRECT_TIME && next_read.is_none_or(|event| event.at > until)
 }
 
 /// When an appended record was dropped: at the first later election of a leader whose log ends
