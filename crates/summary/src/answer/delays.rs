@@ -447,6 +447,11 @@ mod tests {
                 "Freeze 3",
             ),
             (
+                "",
+                "at 2s freeze 1 / at 2005ms thaw 1 / at 2010ms kill 1",
+                "Crash 1",
+            ),
+            (
                 "min.isr=3",
                 "at 2s pause-fetch 2 / at 6s stop 1 / at 20s start 1",
                 "Stall 2 + Shutdown 1",

@@ -47,7 +47,8 @@ pub fn faults_that_began<'a>(
     };
 
     let all = facts.index.faults.iter();
-    let earlier = all.filter(|it| it.start <= start && !it.by.is_slowdown());
+    let present = all.filter(|it| (it.start..=it.end_or_forever()).contains(&start));
+    let earlier = present.filter(|it| !it.by.is_slowdown());
     let is_recent = |fault: &&Interval<Fault>| fault.start >= recently;
     let mut faults: Vec<_> = earlier
         .clone()
