@@ -346,6 +346,7 @@ fn seeds_that_once_refuted_a_claim_pass() {
         1_799_105_130,
         1_799_107_574,
         1_799_111_162,
+        1_799_114_331,
     ] {
         run_seed(seed, &mut tally);
     }

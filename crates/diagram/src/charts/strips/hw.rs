@@ -92,6 +92,8 @@ pub(super) fn periods(source: &Source<'_>) -> Vec<(Millis, Millis, HwState)> {
             .flat_map(|&(from, to)| [from, to])
             .filter(|at| *at < timeline.end),
     );
+    // A single rise between two pauses is a period of its own, in which the HW waits for nothing.
+    changes.extend(pauses.iter().map(|(from, _)| from.plus(Millis(1))));
     changes.extend(progress.shortages.iter().map(|(at, ..)| *at));
     changes.extend(progress.producer_targets.iter().map(|(at, _)| *at));
 
@@ -135,7 +137,11 @@ pub(super) fn periods(source: &Source<'_>) -> Vec<(Millis, Millis, HwState)> {
             .rfind(|(at, _)| *at <= from)
         {
             _ if !is_within(&pauses) => HwState::Rising,
-            Some(&(_, target)) if leaders.stale.contains(target) && !is_within(&idle) => {
+            Some(&(_, target))
+                if leaders.stale.contains(target)
+                    && !is_within(&idle)
+                    && !rises.any(from, from) =>
+            {
                 HwState::ProducerAtStaleLeader(target)
             }
             _ => HwState::Still,

@@ -189,7 +189,7 @@ fn a_producer_sends_to_a_stale_leader_only_until_its_last_send_ends() {
         let sending = State::Hw(HwState::ProducerAtStaleLeader(BrokerId(1)));
         let segments = charts.strips(0)[0].segments.iter();
         segments
-            .filter(|it| it.state == sending)
+            .filter(|it| it.state == sending && it.to.since(it.from) >= Millis(1_000))
             .map(|it| (it.from.0 / 1_000, it.to.0 / 1_000))
             .collect()
     };
@@ -201,6 +201,11 @@ fn a_producer_sends_to_a_stale_leader_only_until_its_last_send_ends() {
     // The time between two sends is no pause, but the end of the traffic is.
     let acked = "set acks=1 / at 0 traffic every 500ms for 20s / at 1.2s isolate 1 / at 90s check";
     assert_eq!(periods(acked), [(10, 20)]);
+
+    // The new leader's HW rises once in between, when broker 3 leaves the ISR.
+    let interrupted = "set min.isr=1 / at 1ms produce / at 25ms freeze 1 / at 5.7s blackhole 3 \
+        / at 6.5s produce";
+    assert_eq!(periods(interrupted), [(10, 13), (13, 36)]);
 }
 
 #[test]
