@@ -347,6 +347,7 @@ fn seeds_that_once_refuted_a_claim_pass() {
         1_799_107_574,
         1_799_111_162,
         1_799_114_331,
+        1_799_117_738,
     ] {
         run_seed(seed, &mut tally);
     }

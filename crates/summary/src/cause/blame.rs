@@ -46,9 +46,17 @@ pub fn faults_that_began<'a>(
         periods.any(|part| time_blamed(facts, fault, &part[0].by, part) > Millis(0))
     };
 
+    // A repaired fault begins nothing, unless it ended a process, which must then join again.
+    let has_effect = |fault: &Interval<Fault>| {
+        let ends_process = match fault.by {
+            Fault::Broker(_, kind) => kind.ends_process(),
+            Fault::ControllerDown => true,
+        };
+        ends_process || fault.end_or_forever() >= start
+    };
+
     let all = facts.index.faults.iter();
-    let present = all.filter(|it| (it.start..=it.end_or_forever()).contains(&start));
-    let earlier = present.filter(|it| !it.by.is_slowdown());
+    let earlier = all.filter(|it| it.start <= start && !it.by.is_slowdown() && has_effect(it));
     let is_recent = |fault: &&Interval<Fault>| fault.start >= recently;
     let mut faults: Vec<_> = earlier
         .clone()

@@ -41,7 +41,7 @@ impl FaultKind {
         }
     }
 
-    fn ends_process(self) -> bool {
+    pub(crate) fn ends_process(self) -> bool {
         matches!(
             self,
             Self::Crash | Self::PowerLoss | Self::DiskLoss | Self::Shutdown
