@@ -23,7 +23,7 @@ export const test = base.extend<{ watched: Watched }>({
       const watched: Watched = { complaints: [], foreign: [], origins, expected: [] };
       page.on("console", (message) => {
         if (message.type() === "error" || message.type() === "warning") {
-          watched.complaints.push(`console ${message.type()}: ${message.text()}`);
+          watched.complaints.push(`console ${message.type()}: ${message.text()} (${message.location().url})`);
         }
       });
       page.on("pageerror", (error) => watched.complaints.push(`exception: ${error.message}`));

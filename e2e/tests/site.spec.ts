@@ -59,10 +59,15 @@ test("every page ends with the trademark line, and no widget does @phone", async
     await footer.getByRole("link").click({ trial: true });
     expect(await footer.getByRole("link").evaluate((link: HTMLAnchorElement) => link.href)).toBe(`${test.info().project.use.baseURL}notices.txt`);
   }
+});
 
+test("the footer's link opens the notices @phone", async ({ page, watched }) => {
+  // A text file cannot name an icon, so the browser looks for one at the root of the host.
+  watched.expected.push(/404.*\/favicon\.ico\)$/);
+  await open(page, LAB);
   await page.getByRole("button", { name: "language and theme" }).click();
   await page.getByRole("link", { name: "한국어" }).click();
-  await footer.getByRole("link", { name: "고지 및 라이선스" }).click();
+  await page.getByRole("contentinfo").getByRole("link", { name: "고지 및 라이선스" }).click();
   await expect(page.locator("body")).toContainText(/not affiliated with.*Apache License/s);
 });
 
