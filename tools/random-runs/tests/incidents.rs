@@ -348,6 +348,7 @@ fn seeds_that_once_refuted_a_claim_pass() {
         1_799_111_162,
         1_799_114_331,
         1_799_117_738,
+        1_799_118_860,
     ] {
         run_seed(seed, &mut tally);
     }

@@ -129,7 +129,7 @@ impl Cut {
         // A dropped record can still become readable while the producer may resend it.
         let given_up = match ack {
             Err(NoLatency::Pending) => None,
-            _ => send.discarded.or(send.ended_without_ack),
+            _ => send.discarded.or(send.finished_at()),
         };
         let readable = so_far(send.readable, given_up);
 
