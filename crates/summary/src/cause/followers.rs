@@ -79,7 +79,11 @@ pub fn conclude_held_hw(
     let (before, after) = (facts.partition_at(period.start), &last_status.partition);
     let restarts_lag = before.leader == after.leader && before.leader_epoch != after.leader_epoch;
     let is_partial = period.end.is_some() && !left.is_empty() && left != brokers;
-    let brokers = if is_partial && (restarts_lag || is_all_committed(facts, period)) {
+    // A follower that is down stops writes even if no record waits for it.
+    let others = brokers.minus(&left);
+    let are_others_up = others.iter().all(|id| !last_status.down.contains(id));
+    let others_hold_nothing = || are_others_up && is_all_committed(facts, period);
+    let brokers = if is_partial && (restarts_lag || others_hold_nothing()) {
         left.clone()
     } else {
         brokers
