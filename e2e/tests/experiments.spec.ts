@@ -28,6 +28,19 @@ const TASKS: Record<string, Task> = {
   },
 };
 
+const SPEED = 8;
+/** The time that a reader leaves between clicks, in seconds of the cluster's clock. */
+const BETWEEN_CLICKS = 3;
+
+/** Plays the cluster, whose page's clock is paused, for some seconds of its own time. */
+const playFor = (page: Page, seconds: number) => page.clock.runFor((seconds * 1000) / SPEED);
+
+/** Plays second by second until `target` is visible, for a minute at most. */
+async function playUntil(page: Page, target: Locator): Promise<void> {
+  for (let second = 0; second < 60 && !(await target.isVisible()); second++) await playFor(page, 1);
+  await expect(target).toBeVisible();
+}
+
 async function openExperiment(page: Page, slug: string): Promise<Locator> {
   await open(page, `lessons/en/${slug}/`);
   await page.getByRole("list", { name: "Steps" }).getByRole("link").last().click();
@@ -52,28 +65,34 @@ for (const viewport of [{ width: 1366, height: 650 }, { width: 390, height: 664 
     for (const [slug, { steps, flip }] of Object.entries(TASKS)) {
       test(`the experiment of ${slug} ends after its task`, async ({ page }) => {
         test.slow();
+        await page.clock.install({ time: 0 });
         const section = await openExperiment(page, slug);
+        // On the real clock, the machine's speed would decide when the clicks land, and so what is lost.
+        await page.clock.pauseAt(3_600_000);
         const progress = () => page.evaluate(() => localStorage.getItem("highwater.lessons"));
         const saved = await progress();
         const result = section.getByRole("group").filter({ hasText: "What it shows" });
         const play = button(section, "Play");
         expect(await isReachable(play), "Play").toBe(true);
-        await section.getByLabel("Speed").selectOption("4");
+        await section.getByLabel("Speed").selectOption(String(SPEED));
         await play.click();
 
         for (const step of steps) {
           if (typeof step === "string") {
-            await expect(section.getByRole("status", { name: "Verdict" })).toContainText(step, { timeout: 30_000 });
+            await playUntil(page, section.getByRole("status", { name: "Verdict" }).filter({ hasText: step }));
             continue;
           }
+          await playFor(page, BETWEEN_CLICKS);
           const target = button(section.getByRole("group", { name: `Broker ${step[1]}`, exact: true }), step[0]);
           await expect(target).toBeVisible();
           expect(await isReachable(target), step.join(" ")).toBe(true);
           await target.click();
         }
         await expect(result).not.toHaveAttribute("open");
-        await section.getByLabel("Speed").selectOption("8");
-        await expect(play).toBeVisible({ timeout: 60_000 });
+        await playUntil(page, play);
+        // The page scrolls to what comes next a few frames after the pause.
+        await page.clock.runFor(100);
+        await page.clock.resume();
 
         if (flip) {
           await expect(section.getByText(`Now switch ${flip[0]}`)).toBeInViewport();
