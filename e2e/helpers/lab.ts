@@ -4,6 +4,8 @@ import type { FrameLocator, Locator, Page } from "@playwright/test";
 export const verdict = (page: Page) => page.getByRole("status", { name: "Verdict" });
 export const presentCause = (scope: Page | FrameLocator) => scope.getByRole("status", { name: "Present cause" });
 export const playhead = (page: Page) => page.getByRole("slider").and(page.locator("input"));
+/** The time on the player's clock. */
+export const seconds = async (scope: FrameLocator | Locator) => Number.parseFloat(await scope.locator(".player-clock").innerText());
 export const editor = (page: Page) => page.getByRole("textbox", { name: "Script text" });
 export const title = (page: Page) => page.getByRole("heading", { level: 1 });
 export const timelines = (page: Page) => page.getByRole("group", { name: "Timelines", exact: true });

@@ -2,7 +2,7 @@
 import type { FrameLocator, Locator, Page } from "@playwright/test";
 import { expectAccessible } from "../helpers/axe";
 import { expect, fits, height, post, test, toggle, verdict, widget } from "../helpers/blog";
-import { editor, showTab } from "../helpers/lab";
+import { editor, seconds, showTab } from "../helpers/lab";
 import { open, fits as pageFits, ready } from "../helpers/page";
 import { openBuilder, snippetOf } from "../helpers/share";
 import { layoutShift, shiftOfLateLoad } from "../helpers/shift";
@@ -17,7 +17,6 @@ const button = (within: Scope, name: string) => within.getByRole("button", { nam
 const broker = (within: Scope, id: number) => within.getByRole("group", { name: `Broker ${id}`, exact: true });
 const player = (within: Scope) => within.getByRole("group", { name: "Playback" });
 const cause = (within: Scope) => within.getByRole("status", { name: "Present cause" });
-const seconds = async (within: Scope) => Number.parseFloat(await within.locator(".player-clock").innerText());
 const experiment = (page: Page) => page.getByRole("region", { name: /^Experiment/ });
 
 for (const [column, reserved] of [[700, 860], [358, 960]] as const) {
@@ -162,7 +161,7 @@ test("an experiment loads below the last step, and Show me solves it @phone", as
   await expect(tiles).toBeInViewport();
   await section.getByLabel("Speed").selectOption("8");
   await expect(tiles).toContainText("records lost");
-  await button(player(section), "Pause").click();
+  await expect(section.getByText("Now switch acks")).toBeInViewport();
   await section.getByRole("radio", { name: "all" }).check();
   await expect(tiles).toContainText("no loss");
   await expect(tiles).toContainText("acks=1: 9 records lost");

@@ -1,7 +1,7 @@
 // Each experiment ends by itself after the reader's own clicks.
 import type { Locator, Page } from "@playwright/test";
 import { expectAccessible } from "../helpers/axe";
-import { button } from "../helpers/lab";
+import { button, seconds } from "../helpers/lab";
 import { expect, open, test } from "../helpers/page";
 
 interface Task {
@@ -32,8 +32,8 @@ const SPEED = 8;
 /** The time that a reader leaves between clicks, in seconds of the cluster's clock. */
 const BETWEEN_CLICKS = 3;
 
-/** Plays the cluster, whose page's clock is paused, for some seconds of its own time. */
-const playFor = (page: Page, seconds: number) => page.clock.runFor((seconds * 1000) / SPEED);
+/** Plays the cluster, whose page's clock is paused, for `duration` seconds of its own time. */
+const playFor = (page: Page, duration: number) => page.clock.runFor((duration * 1000) / SPEED);
 
 /** Plays second by second until `target` is visible, for a minute at most. */
 async function playUntil(page: Page, target: Locator): Promise<void> {
@@ -112,15 +112,14 @@ for (const viewport of [{ width: 1366, height: 650 }, { width: 390, height: 664 
 test("Play goes on after the end, and Reset starts the task over", async ({ page }) => {
   const section = await openExperiment(page, "first-ten-minutes");
   const done = section.getByText("A flat line is an outage.");
-  const seconds = async () => Number.parseFloat(await section.locator(".player-clock").innerText());
   await button(section, "Show me").click();
   await section.getByLabel("Speed").selectOption("8");
   await expect(done).toBeVisible({ timeout: 30_000 });
   await expectAccessible(page);
 
-  const paused = await seconds();
+  const paused = await seconds(section);
   await button(section, "Play").click();
-  await expect.poll(seconds).toBeGreaterThan(paused + 5);
+  await expect.poll(() => seconds(section)).toBeGreaterThan(paused + 5);
 
   await button(section, "Reset").click();
   await expect(done).toBeHidden();

@@ -3,6 +3,7 @@ import type { Locator } from "@playwright/test";
 import { expectAccessible } from "../helpers/axe";
 import { expect, fits, height, test, toggle, widget } from "../helpers/blog";
 import { clippedText } from "../helpers/clipping";
+import { seconds } from "../helpers/lab";
 import { layoutShift, shiftOfLateLoad } from "../helpers/shift";
 
 const TRAFFIC = "?script=set_client=java~0_traffic_every_500ms_for_60s&v=1";
@@ -66,7 +67,10 @@ for (const [lang, words] of Object.entries(WORDS)) {
       await expectOneScreen();
 
       await button(broker(2), words.stall).click();
+      const stalledAt = await seconds(player);
       await expect(answer).toContainText("replica.lag.time.max.ms");
+      // The follower must miss several records, however fast the machine is.
+      await expect.poll(() => seconds(player)).toBeGreaterThan(stalledAt + 2);
       await pauseAndCheck();
       await button(broker(1), words.crash).click();
       await expect(answer).toContainText("session.timeout.ms");
