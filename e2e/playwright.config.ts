@@ -37,7 +37,8 @@ export default defineConfig({
   forbidOnly: Boolean(process.env.CI),
   // Long, because axe over a long table takes its time on a busy machine; what a test waits for has its own limit.
   timeout: 120_000,
-  reporter: [["line"], ["json"]],
+  // "dot" prints the errors last, where they remain in a log that is cut to its end.
+  reporter: [[process.stdout.isTTY ? "line" : "dot"], ["json"]],
   use: {
     baseURL: url,
     actionTimeout: 20_000,
