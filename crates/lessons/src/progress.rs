@@ -17,9 +17,9 @@ pub const STORAGE_KEY: &str = "highwater.lessons";
 pub enum Grade {
     /// The latest answer is correct.
     Right,
-    /// The latest answer is wrong, or the reader asked for the solution.
+    /// The latest answer is wrong.
     Missed,
-    /// The reader has neither answered nor asked for the solution.
+    /// The reader has given no answer, and may have asked for the solution instead.
     Unanswered,
 }
 
@@ -60,10 +60,8 @@ impl Progress {
     }
 
     pub fn grade(&self, slug: &str, solution: &QuestionSolution) -> Grade {
-        let mut picks = match self.saved_response(slug, solution.step) {
-            Some(Response::Picked(picks)) => picks,
-            Some(Response::Revealed) => return Grade::Missed,
-            None => return Grade::Unanswered,
+        let Some(Response::Picked(mut picks)) = self.saved_response(slug, solution.step) else {
+            return Grade::Unanswered;
         };
 
         if !solution.ordered {
@@ -83,6 +81,12 @@ impl Progress {
         questions
             .filter(|solution| self.grade(&entry.slug, solution) == Grade::Right)
             .count()
+    }
+
+    /// Whether the reader has answered any of a lesson's scored questions.
+    pub fn has_answered(&self, entry: &Entry) -> bool {
+        let mut questions = entry.questions.iter();
+        questions.any(|solution| self.grade(&entry.slug, solution) != Grade::Unanswered)
     }
 
     /// Returns the questions that the reader missed or skipped. A question that the reader has not

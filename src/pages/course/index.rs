@@ -139,20 +139,21 @@ fn RecapLink(scope: RecapScope) -> impl IntoView {
     }
 }
 
-/// Shows a check mark once the lesson or challenge is completed, with the score if it has
-/// questions.
+/// Shows a check mark once the lesson or challenge is completed, with the score if the reader has
+/// answered a question.
 #[component]
 pub fn DoneBadge(entry: Entry) -> impl IntoView {
     let text = use_text();
     let progress = use_progress();
     move || {
-        let (done, n) =
-            progress.with(|progress| (progress.is_done(&entry.slug), progress.score(&entry)));
+        let progress = progress.with(Clone::clone);
+        let n = progress.score(&entry);
         let all = entry.questions.len();
-        let score = (all > 0).then(|| format!(" · {}", say!(text, CourseScore, n = n, all = all)));
-        done.then(|| {
+        let is_scored = progress.has_answered(&entry);
+        let score = is_scored.then(|| format!(" · {}", say!(text, CourseScore, n = n, all = all)));
+        progress.is_done(&entry.slug).then(|| {
             view! {
-                <b class="course-done" class:course-missed={n < all}>
+                <b class="course-done" class:course-missed={is_scored && n < all}>
                     "✓ "{say!(text, CourseDone)}{score}
                 </b>
             }
