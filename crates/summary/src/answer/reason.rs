@@ -146,6 +146,11 @@ fn explain_weakest_ack(facts: Facts<'_>, ack: WeakestAck) -> Option<Finding> {
             let completion = facts.run.events[..ack.sent.0 as usize].iter().rfind(|event| {
                 matches!(event.kind, EventKind::ProduceCompleted { broker, .. } if broker == ack.leader)
             })?;
+            // A member of the ISR can have dropped the record since it fetched it. The size of the
+            // ISR is then not the reason.
+            if completion.cause.count(Quantity::IsrSize)? > copies.fewest as u64 {
+                return None;
+            }
             Finding::AckedWithFewer {
                 record,
                 copies: copies.fewest,
