@@ -379,6 +379,8 @@ fn seeds_that_once_refuted_a_claim_pass() {
         1_799_114_331,
         1_799_117_738,
         1_799_118_860,
+        7_300_236,
+        7_301_491,
     ] {
         run_seed(seed, &mut tally);
     }

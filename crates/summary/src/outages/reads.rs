@@ -174,13 +174,14 @@ fn unanswered_part(facts: Facts<'_>, request: &Interval, broker: BrokerId) -> Op
         return (is_late || is_consumer_stuck(facts, broker)).then_some(wait);
     }
 
+    // A fetch that was answered in time was a normal long poll until then.
+    let answered = first_response_time(facts, request)
+        .filter(|at| at.since(request.start) <= longest_normal_fetch);
+    wait.start = answered.unwrap_or(wait.start);
+
     // No fault began during this request. If the link is too fast to explain the delay, an earlier
-    // fault, such as a held link, blocked the request from its start.
+    // fault, such as a held link, blocked the request.
     if is_late && settings.link_latency < FETCH_RESPONSE_MARGIN {
-        // A fetch that was answered in time was a normal long poll until then.
-        let answered = first_response_time(facts, request)
-            .filter(|at| at.since(request.start) <= longest_normal_fetch);
-        wait.start = answered.unwrap_or(wait.start);
         return Some(wait);
     }
     if !is_last {
