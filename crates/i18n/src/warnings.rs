@@ -216,7 +216,7 @@ pub fn script_warnings(text: &Text, script: &Script, run: &Run) -> Vec<Warning> 
         all.push(Warning::note(say!(text, NoteVotersElection)));
     }
 
-    all.sort_by_key(|warning| warning.severity);
+    all.sort_by_cached_key(|warning| warning.severity);
     all
 }
 

@@ -224,7 +224,7 @@ impl Candidate {
 
 /// Sorts `candidates` by their start, and sets [`Candidate::incident`].
 fn number_incidents(mut candidates: Vec<Candidate>) -> Vec<Candidate> {
-    candidates.sort_by_key(|it| it.period.start);
+    candidates.sort_by_cached_key(|it| it.period.start);
     let mut incident = 0;
     let mut reached = Millis(0);
     for candidate in &mut candidates {

@@ -132,7 +132,7 @@ impl<T: Clone> Interval<T> {
 /// Sorts intervals and trims the later of two that overlap: 0..5 and 3..8 become 0..5 and 5..8, or
 /// 0..8 if their blockers match.
 pub fn remove_overlaps<T: Clone + PartialEq>(mut intervals: Vec<Interval<T>>) -> Vec<Interval<T>> {
-    intervals.sort_by_key(|interval| interval.start);
+    intervals.sort_by_cached_key(|interval| interval.start);
     let mut flat: Vec<Interval<T>> = Vec::new();
     for interval in intervals {
         let reached = flat.last().map_or(Millis(0), Interval::end_or_forever);

@@ -88,7 +88,7 @@ pub fn matches_leader_after(run: &Run, truncation: &Event) -> bool {
 
 /// Sorts ranges, and joins those that touch or overlap.
 fn merge_ranges(mut ranges: Vec<Range<Offset>>) -> Vec<Range<Offset>> {
-    ranges.sort_by_key(|range| range.start);
+    ranges.sort_by_cached_key(|range| range.start);
     ranges.dedup_by(|next, merged| {
         let touches = next.start <= merged.end;
         if touches {

@@ -274,7 +274,8 @@ impl PreventionSearch {
             });
         }
         remedies.push(remedy);
-        remedies.sort_by_key(|remedy| (remedy.is_trade_off, ranking::sort_key(&remedy.costs)));
+        remedies
+            .sort_by_cached_key(|remedy| (remedy.is_trade_off, ranking::sort_key(&remedy.costs)));
     }
 
     fn try_candidate(&mut self, candidate: &Candidate) -> Result<Remedy, TrialFailure> {

@@ -202,7 +202,7 @@ fn read_periods(
         let start = sent_at(facts, write);
         waits.push((Period { start, end }, write));
     }
-    waits.sort_by_key(|(wait, _)| wait.start);
+    waits.sort_by_cached_key(|(wait, _)| wait.start);
 
     let mut oldest = OldestWaits::default();
     for initial in facts.index.initial_waits() {

@@ -230,7 +230,7 @@ fn choose(facts: Facts<'_>, delays: &Delays<'_>, said: &[Finding]) -> Vec<Candid
     if !said.is_empty() || all.iter().any(is_long) {
         all.retain(is_long);
     }
-    all.sort_by_key(|it| !it.is_outage);
+    all.sort_by_cached_key(|it| !it.is_outage);
 
     let mut chosen: Vec<Candidate> = Vec::new();
     for next in all {
@@ -249,14 +249,14 @@ fn choose(facts: Facts<'_>, delays: &Delays<'_>, said: &[Finding]) -> Vec<Candid
         }
     }
 
-    chosen.sort_by_key(|it| (!it.is_lasting(), it.rank, Reverse(it.cause.duration())));
+    chosen.sort_by_cached_key(|it| (!it.is_lasting(), it.rank, Reverse(it.cause.duration())));
     if !said.is_empty() {
         let has_outage = chosen.iter().any(|it| it.is_outage);
         chosen
             .retain(|it| it.rank <= Rank::Wait && (it.is_outage || it.is_lasting() || !has_outage));
     }
     chosen.truncate(MAX_CAUSES);
-    chosen.sort_by_key(|it| {
+    chosen.sort_by_cached_key(|it| {
         (
             if it.is_lasting() {
                 it.delay.start
@@ -345,7 +345,7 @@ pub(crate) fn explain_outage(
 ) -> Vec<Finding> {
     let traffic = traffic_of(service);
     let mut causes: Vec<_> = outage.causes.iter().take(MAX_CAUSES).collect();
-    causes.sort_by_key(|cause| cause.start());
+    causes.sort_by_cached_key(|cause| cause.start());
 
     let mut unnamed = UnnamedFaults::new(facts, true);
     let tell = |cause: &WaitCause| {
@@ -405,7 +405,7 @@ pub(super) fn explain_delays(
         }
     }
 
-    past.sort_by_key(|(at, _)| *at);
+    past.sort_by_cached_key(|(at, _)| *at);
     let mut findings = unnamed.insert_among(past, &key_faults, &broken);
     findings.extend(lasting);
     findings

@@ -167,7 +167,7 @@ fn service_outage_findings(
     reported: &[ServiceOutage],
 ) -> Vec<Finding> {
     let mut outages: Vec<&ServiceOutage> = service.outages.iter().collect();
-    outages.sort_by_key(|outage| std::cmp::Reverse(outage.length()));
+    outages.sort_by_cached_key(|outage| std::cmp::Reverse(outage.length()));
 
     let mut findings = Vec::new();
     for (rank, outage) in outages.into_iter().take(MAX_LISTED_OUTAGES).enumerate() {
@@ -249,7 +249,7 @@ fn describe_wait(
 /// One finding per cause, in time order.
 fn cause_findings(causes: &[WaitCause]) -> impl Iterator<Item = Finding> {
     let mut causes = causes.to_vec();
-    causes.sort_by_key(WaitCause::start);
+    causes.sort_by_cached_key(WaitCause::start);
     causes.into_iter().map(Finding::Because)
 }
 

@@ -200,7 +200,7 @@ pub fn main_failure_findings(
     said: &[Finding],
 ) -> Vec<Finding> {
     let mut groups = group_failures(facts);
-    groups.sort_by_key(|group| Reverse(group.0.len()));
+    groups.sort_by_cached_key(|group| Reverse(group.0.len()));
 
     let mut findings = Vec::new();
     if let Some(largest) = groups.first()

@@ -58,7 +58,7 @@ pub(super) fn explain_wait(facts: Facts<'_>, reads: &ServiceDelays<'_>) -> Vec<F
         return Vec::new();
     };
     let mut causes = causes(facts, reads.periods, period);
-    causes.sort_by_key(WaitCause::start);
+    causes.sort_by_cached_key(WaitCause::start);
     let causes = causes.into_iter().map(Finding::Because);
     [finding].into_iter().chain(causes).collect()
 }

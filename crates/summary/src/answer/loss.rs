@@ -101,10 +101,10 @@ pub fn explain_losses(facts: Facts<'_>, lost: &[u64]) -> Vec<Finding> {
 /// The short answer has room for two causes, so the two largest groups come first. Otherwise the
 /// oldest does.
 fn put_largest_first(groups: &mut [LossGroup<'_>]) {
-    groups.sort_by_key(|group| Reverse(group.records.len()));
+    groups.sort_by_cached_key(|group| Reverse(group.records.len()));
     let (largest, others) = groups.split_at_mut(groups.len().min(2));
     for part in [largest, others] {
-        part.sort_by_key(|group| group.first.record);
+        part.sort_by_cached_key(|group| group.first.record);
     }
 }
 
@@ -150,7 +150,7 @@ pub fn explain_each_loss(facts: Facts<'_>, all: &losses::Losses) -> Vec<LossCaus
             UnnamedLoss::Marker { .. } => Vec::new(),
         },
     }));
-    explained.sort_by_key(|loss| loss.ended);
+    explained.sort_by_cached_key(|loss| loss.ended);
     explained
 }
 

@@ -70,7 +70,7 @@ fn merge(mut causes: Vec<WaitCause>) -> Vec<WaitCause> {
         |found: &WaitCause| found.timeout.is_some() && found.cause != found.periods[0].by;
     // Once the leader is fenced, the cause can say which replica is awaited.
     let is_vague = |found: &WaitCause| matches!(found.cause, WaitReason::NoSuccessor(_));
-    causes.sort_by_key(|it| {
+    causes.sort_by_cached_key(|it| {
         Reverse((
             has_fired(it),
             it.duration() >= NOTICEABLE,
@@ -107,7 +107,7 @@ fn merge(mut causes: Vec<WaitCause>) -> Vec<WaitCause> {
             *dead &= is_dead;
         }
         known.periods.extend(found.periods);
-        known.periods.sort_by_key(|period| period.start);
+        known.periods.sort_by_cached_key(|period| period.start);
     }
     merged
 }
@@ -146,7 +146,7 @@ fn awaited_repair_anyway(facts: Facts<'_>, found: &WaitCause, all: &[WaitCause])
 
 /// Keeps the longest cause, and the other major ones that are not incidental.
 fn rank(mut causes: Vec<WaitCause>, total: Millis) -> Vec<WaitCause> {
-    causes.sort_by_key(|found| Reverse(found.duration()));
+    causes.sort_by_cached_key(|found| Reverse(found.duration()));
     let others = causes.split_off(1).into_iter();
     causes.extend(others.filter(|found| {
         // A skipped election is brief only if another event happens to trigger one.

@@ -52,7 +52,7 @@ pub(super) fn find(run: &Run) -> Vec<InitialWait> {
     }
 
     tracker.end_waits(Offset(0)..NO_LIMIT, None, false);
-    tracker.waits.sort_by_key(|wait| wait.offsets.start);
+    tracker.waits.sort_by_cached_key(|wait| wait.offsets.start);
     tracker.waits
 }
 

@@ -103,7 +103,7 @@ pub(super) fn against_problem(original: AnalyzedRun<'_>, problem: &Problem) -> V
     let mut safeguards = combinations(&safeguards(original, problem));
     // To limit the reruns, more replicas are combined with at most one other measure.
     safeguards.retain(|it| !it.adds_replicas() || it.measures.len() <= 2);
-    safeguards.sort_by_key(Candidate::adds_replicas);
+    safeguards.sort_by_cached_key(Candidate::adds_replicas);
 
     let mut trade_offs = combinations(&trade_offs(original, problem));
     for candidate in &mut trade_offs {
@@ -319,7 +319,7 @@ fn combinations(measures: &[Measure]) -> Vec<Candidate> {
         all.extend(extended);
     }
 
-    all.sort_by_key(|candidate| candidate.measures.len());
+    all.sort_by_cached_key(|candidate| candidate.measures.len());
     // The first candidate is the empty change that the others were built from.
     all.split_off(1)
 }

@@ -96,7 +96,7 @@ fn place_replicas(settings: &Settings, factor: usize, spread_over: Option<&[&str
 
     // The order of the replicas decides elections, so the current ones keep theirs.
     let old_place = |id: &BrokerId| settings.replicas.iter().position(|old| old == id);
-    replicas.sort_by_key(|id| old_place(id).unwrap_or(usize::MAX));
+    replicas.sort_by_cached_key(|id| old_place(id).unwrap_or(usize::MAX));
     Settings {
         replicas,
         brokers,

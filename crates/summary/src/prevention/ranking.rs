@@ -57,7 +57,7 @@ fn weight(cost: &ChangeCost) -> (Rank, u64) {
 /// mildest remedy first.
 pub(super) fn sort_key(costs: &[ChangeCost]) -> impl Ord + use<> {
     let mut weights: Vec<_> = costs.iter().map(weight).collect();
-    weights.sort_by_key(|weight| Reverse(*weight));
+    weights.sort_by_cached_key(|weight| Reverse(*weight));
     weights
 }
 

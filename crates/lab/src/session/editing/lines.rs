@@ -109,7 +109,7 @@ pub fn without_invalid(mut text: String) -> String {
 pub fn with_settings(text: &str, change: &SettingsChange) -> String {
     let mut pairs: Vec<_> = change.pairs().collect();
     // The key is the setting's index in `names::ALL`. Other names come last.
-    pairs.sort_by_key(|(name, _)| {
+    pairs.sort_by_cached_key(|(name, _)| {
         let name = names::canonical(name);
         names::ALL
             .iter()

@@ -120,7 +120,7 @@ impl Outcomes {
                 .iter()
                 .any(|run| run.result.answer().differs(first, part))
         };
-        parts.sort_by_key(|part| (!differs(*part), *part == Part::Copies));
+        parts.sort_by_cached_key(|part| (!differs(*part), *part == Part::Copies));
 
         let width = self.columns.len();
         let isrs: Vec<String> = self
