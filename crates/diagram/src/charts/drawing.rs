@@ -18,6 +18,8 @@ const HANDLE_DEPTH: i32 = 22;
 pub(super) const ASCENT: i32 = 11;
 /// The least distance between the playhead and a text.
 const CLEARANCE: i32 = 2;
+/// The same above and below a text. A line that ends closer seems to run through the letters.
+const VERTICAL_CLEARANCE: i32 = 4;
 /// A shorter piece of the playhead's line would look like a speck.
 const MIN_LINE_PIECE: i32 = 4;
 
@@ -102,8 +104,8 @@ impl ChartDrawing {
         let bottom = self.bottom_axis();
         let mut pieces = Vec::new();
         for gap in gaps {
-            pieces.push(top..gap.y.start.min(bottom));
-            top = top.max(gap.y.end);
+            pieces.push(top..(gap.y.start - VERTICAL_CLEARANCE).min(bottom));
+            top = top.max(gap.y.end + VERTICAL_CLEARANCE);
         }
         pieces.push(top..bottom);
 

@@ -235,8 +235,9 @@ fn no_text_touches_another_or_the_playhead() {
                         continue;
                     }
                     let is_struck = lines.iter().any(|(x, pieces)| {
-                        let crosses =
-                            |y: &std::ops::Range<i32>| y.start < text.y.end && text.y.start < y.end;
+                        let crosses = |y: &std::ops::Range<i32>| {
+                            y.start < text.y.end + 4 && text.y.start - 4 < y.end
+                        };
                         text.x.contains(x) && pieces.iter().any(crosses)
                     });
                     let is_covered = (1..22).contains(&(text.y.start - drawing.bottom_axis()))
