@@ -179,7 +179,7 @@ impl ChartWriter<'_> {
             return;
         };
 
-        // The lowest place that no curve crosses is best, but the first line is for words. The edge
+        // The lowest place that no curve touches is best, but the first line is for words. The edge
         // of the area is faint, and matters least.
         let x = end - INDENT - fitted.width..end - INDENT;
         let free = baselines(&area.y).filter(|y| self.gaps(&x, *y).first() == Some(&x));
@@ -188,7 +188,7 @@ impl ChartWriter<'_> {
             // Of the places that take room from the words, the first line itself takes least.
             let depth = if is_in_first_line { y } else { i32::MIN };
             (
-                area.has_line_through(&x, y),
+                area.has_line_near(&x, y),
                 depth,
                 area.has_edge_through(&x, y),
             )

@@ -17,6 +17,8 @@ pub(super) const STRIP_GAP: i32 = 1;
 const MIN_SEGMENT_WIDTH: i32 = 3;
 const MIN_LAG_HEIGHT: i32 = 2;
 const WORD_LINE_HEIGHT: i32 = 14;
+/// The distance below a baseline from which a line is clear of every letter.
+const DESCENDER_CLEARANCE: i32 = 4;
 
 /// Adjacent segments that are drawn as one, because those between them are too narrow.
 pub(super) struct Placed<'a> {
@@ -41,7 +43,19 @@ impl StripArea<'_> {
         self.lines.iter().any(|it| it.crosses(x, &letter_rows(y)))
     }
 
-    /// The same for the edge of an area.
+    /// Whether it would cross or touch the word, for example at the tail of a "p".
+    pub fn has_line_near(&self, x: &Range<i32>, y: i32) -> bool {
+        let rows = letter_rows(y).start..y + DESCENDER_CLEARANCE;
+        self.lines.iter().any(|it| it.crosses(x, &rows))
+    }
+
+    /// The part of `x` in which the line is near a word on the baseline `y`, with a margin.
+    fn line_gap(&self, x: &Range<i32>, y: i32) -> Option<Range<i32>> {
+        let is_near = |x: &i32| self.has_line_near(&(*x..x + 1), y);
+        Some(x.clone().find(is_near)? - 3..x.clone().rfind(is_near)? + 5)
+    }
+
+    /// Whether the edge of an area would cross the word.
     pub fn has_edge_through(&self, x: &Range<i32>, y: i32) -> bool {
         self.edges.iter().any(|it| it.crosses(x, &letter_rows(y)))
     }
@@ -230,7 +244,7 @@ impl<'a> ChartWriter<'a> {
         let texts = self.drawing.texts[first_text..].iter();
         let mut gaps: Vec<_> = texts
             .filter(|text| area.has_line_through(&text.x, text.baseline()))
-            .map(|text| text.x.start - 2..text.x.end + 2)
+            .filter_map(|text| area.line_gap(&text.x, text.baseline()))
             .collect();
         gaps.sort_by_key(|gap| gap.start);
 

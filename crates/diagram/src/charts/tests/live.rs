@@ -299,3 +299,50 @@ fn what_a_leader_lacks_is_named_soon_after_its_election() {
     let drawing = frame(&[&Finished::of(FRONT_PAGE)], 24_200).svg(0, 900);
     assert!(draws(&drawing, "lacks 10 acked records"));
 }
+
+/// Points along the lines of HW lag, close enough together to find one inside a word.
+fn lag_line_points(drawing: &ChartDrawing) -> Vec<(f64, f64)> {
+    let paths = drawing.markup.split(r#"chart-lag-line " d=""#).skip(1);
+    let pieces = paths.flat_map(|path| path.split('"').next().unwrap().split('M'));
+    let point = |text: &str| -> Option<(f64, f64)> {
+        let (x, y) = text.split_once(' ')?;
+        Some((x.parse().ok()?, y.parse().ok()?))
+    };
+
+    let mut points = Vec::new();
+    for piece in pieces {
+        let corners: Vec<_> = piece.split('L').filter_map(point).collect();
+        for [a, b] in corners.array_windows() {
+            let shares = (0..=50).map(|step| f64::from(step) / 50.0);
+            points.extend(shares.map(|it| (a.0 + (b.0 - a.0) * it, a.1 + (b.1 - a.1) * it)));
+        }
+    }
+    points
+}
+
+#[test]
+fn the_hw_lags_line_stays_clear_of_the_number_not_copied() {
+    let front = Finished::of(FRONT_PAGE);
+    let mut labels = 0;
+    for ms in (9_000..30_000).step_by(1_000) {
+        let charts = frame(&[&front], ms);
+        for height in [200, 220, 240, 300] {
+            let drawing = charts.svg_within(0, 1_360, height);
+            let points = lag_line_points(&drawing);
+            assert!(!points.is_empty());
+
+            let mut texts = drawing.texts.iter();
+            let is_label =
+                |it: &&drawing::TextBox| drawing.markup[it.bytes.clone()].contains("10 not copied");
+            let Some(label) = texts.find(is_label) else {
+                continue;
+            };
+            let across = f64::from(label.x.start)..f64::from(label.x.end);
+            let down = f64::from(label.baseline() - 9)..f64::from(label.baseline() + 3);
+            let touches = |(x, y): &(f64, f64)| across.contains(x) && down.contains(y);
+            assert!(!points.iter().any(touches), "{ms} ms, {height} px");
+            labels += 1;
+        }
+    }
+    assert!(labels >= 60, "{labels}");
+}
