@@ -19,6 +19,8 @@ use crate::view::Source;
 const MAX_SEPARATE_LABELS: usize = 3;
 /// The CSS class of a bar that shows a problem for clients, such as an outage or a rejected send.
 pub const WARNING_CLASS: &str = "chart-warning";
+/// The CSS class of an incident without a duration, such as a change of the ISR.
+pub const INSTANT_CLASS: &str = "chart-instant";
 
 /// The kinds of incident that a lesson chooses from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -174,7 +176,7 @@ impl IncidentGroup {
             }
         };
         let class = match self.kind {
-            _ if self.occurrences.iter().all(Occurrence::is_instant) => "chart-instant",
+            _ if self.occurrences.iter().all(Occurrence::is_instant) => INSTANT_CLASS,
             IncidentKind::Hold => WARNING_CLASS,
             // The state of the partition is only a cause. Each chart shows its own outages, which
             // can last longer.

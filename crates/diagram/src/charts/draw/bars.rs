@@ -8,7 +8,7 @@ use std::ops::Range;
 use super::{ChartWriter, LINE_HEIGHT, ROW_HEIGHT, TextKind, rectangles_path};
 use crate::charts::PlotSize;
 use crate::charts::chart::Chart;
-use crate::charts::incidents::LabelledBar;
+use crate::charts::incidents::{INSTANT_CLASS, LabelledBar};
 use crate::charts::legend::Sample;
 
 /// The height of a chart's row at [`PlotSize::Tight`].
@@ -41,8 +41,17 @@ impl ChartWriter<'_> {
         top + 2 + places.map(|(_, row)| row + 1).max().unwrap_or(0) * ROW_HEIGHT
     }
 
+    /// An instant gets a triangle that points at its time, because its bar would be a speck.
     fn draw_thin_bar(&mut self, bar: &LabelledBar, top: i32) {
-        let path = rectangles_path(&self.extents(&bar.intervals), top, THIN_BAR);
+        let extents = self.extents(&bar.intervals);
+        let mut path = String::new();
+        if bar.class == INSTANT_CLASS {
+            for x in extents {
+                let _ = write!(path, "M{} {}h-5l5 5l5-5z", x.start, top + 2);
+            }
+        } else {
+            path = rectangles_path(&extents, top, THIN_BAR);
+        }
         self.write_path("chart-bar", bar.class, &path);
     }
 

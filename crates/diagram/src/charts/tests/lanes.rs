@@ -121,3 +121,23 @@ fn a_low_lane_keeps_the_lack_the_fault_and_the_backlog() {
         assert!(draws(&drawing, word), "{word}");
     }
 }
+
+#[test]
+fn an_incident_without_a_duration_is_a_triangle_at_its_time() {
+    let lanes = Lanes {
+        panels: Parts::ALL,
+        incidents: vec![IncidentKind::IsrChange],
+        range: (0, 20_000),
+    };
+    let run =
+        run("set replica.lag.time.max.ms=10s\nat 0 pause-fetch 3\nat 1s produce\nat 20s check");
+    let charts = build(&run, |sources, text| {
+        lanes.charts(sources, Millis(20_000), text)
+    });
+
+    let drawing = charts.svg(0, 800);
+    let (at, _) = charts.sides[0].incidents[0].intervals[0];
+    let x = drawing.plots[0].x_of(charts.fraction(at));
+    let triangle = format!(r#"chart-instant" d="M{x} 20h-5l5 5l5-5z""#);
+    assert!(draws(&drawing, "ISR shrinks") && draws(&drawing, &triangle));
+}
