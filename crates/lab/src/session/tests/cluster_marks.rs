@@ -256,6 +256,12 @@ fn a_fault_is_named_once_on_the_broker_that_has_it() {
     );
     assert_eq!(status(&old, broker(3)), ["crashed", "declared dead"]);
 
+    let frozen = at("at 0ms freeze 1\nthen await-fenced 1", None);
+    assert_eq!(
+        status(&frozen, broker(1)),
+        ["fenced", "frozen", "thinks it still leads"]
+    );
+
     let dead = at(
         "set client=java\nat 0ms produce\nat 4s blackhole 1\nat 4.5s produce",
         None,

@@ -90,8 +90,9 @@ pub(super) fn broker_status_labels(
 
     if replica.leading.is_some() {
         if snapshot.partition.leader != Some(replica.id) {
-            // A frozen or blackholed broker answers no client, so its own view has no effect.
-            if !replica.frozen && !replica.blackholed {
+            // A blackholed broker reaches no client, so its own view has no effect. A frozen one
+            // acts on its view when it wakes.
+            if !replica.blackholed {
                 labels.push(Tone::Warning.label(say!(text, ClusterStaleLeader)));
             }
         } else if parts.tree {
