@@ -1,9 +1,11 @@
-//! Shrinks content step by step until it fits the height that CSS allows.
+//! Shrinks content step by step until it fits the height that CSS allows, and aligns the heights of
+//! stacked layers.
 
 use leptos::html::Div;
 use leptos::prelude::*;
 use leptos::task::{spawn_local, tick};
-use web_sys::Element;
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement};
 
 use super::observe::use_size;
 
@@ -82,6 +84,65 @@ pub fn fit(
     });
 }
 
+/// Sets `--tallest` on the nth match of `selector` in each child of `node`, to the greatest height
+/// that an nth match has had at the present width. A subgrid cannot do this across query containers.
+///
+/// It measures again when `node` is resized, or a signal that `track` reads changes.
+pub fn share_heights(node: NodeRef<Div>, selector: &'static str, track: impl Fn() + 'static) {
+    let size = use_size(move || node.get().map(Element::from));
+    let measured = StoredValue::new((0, Vec::new()));
+
+    Effect::new(move || {
+        size.track();
+        track();
+        spawn_local(async move {
+            tick().await;
+            let Some(parent) = node.try_get_untracked().flatten() else {
+                return;
+            };
+            measured.update_value(|(width, tallest)| {
+                if *width != parent.client_width() {
+                    *width = parent.client_width();
+                    tallest.clear();
+                }
+                raise_to_tallest(&parent, selector, tallest);
+            });
+        });
+    });
+}
+
+fn raise_to_tallest(parent: &Element, selector: &str, tallest: &mut Vec<f64>) {
+    let mut parts = Vec::new();
+    for layer in select_all(parent, ":scope > *") {
+        parts.extend(select_all(&layer, selector).into_iter().enumerate());
+    }
+    let reserve = |part: &Element, height: f64| {
+        let style = HtmlElement::style(part.unchecked_ref());
+        let _ = style.set_property("--tallest", &format!("{height}px"));
+    };
+
+    // Separate passes need only one layout.
+    for (_, part) in &parts {
+        reserve(part, 0.0);
+    }
+    for (index, part) in &parts {
+        if *index == tallest.len() {
+            tallest.push(0.0);
+        }
+        tallest[*index] = tallest[*index].max(css_height(part).unwrap_or(0.0));
+    }
+    for (index, part) in &parts {
+        reserve(part, tallest[*index]);
+    }
+}
+
+/// The height in px, neither zoomed nor rounded. `None` if the element is not displayed.
+fn css_height(element: &Element) -> Option<f64> {
+    let style = window().get_computed_style(element).ok()??;
+    let height = style.get_property_value("height").ok()?;
+    height.strip_suffix("px")?.parse().ok()
+}
+
 /// Hides the last shown match of `selector`, except from screen readers. False if there is none.
 pub fn fold_last(parent: &Element, selector: &str) -> bool {
     let last = select_all(parent, &format!("{selector}:not(.{FOLDED_CLASS})")).pop();
@@ -104,5 +165,5 @@ pub fn select_all(parent: &Element, selector: &str) -> Vec<Element> {
         return Vec::new();
     };
     let nodes = (0..nodes.length()).filter_map(|index| nodes.item(index));
-    nodes.map(wasm_bindgen::JsCast::unchecked_into).collect()
+    nodes.map(JsCast::unchecked_into).collect()
 }
