@@ -45,6 +45,8 @@ pub struct ClusterOverrides {
     pub run_names: Option<[String; 2]>,
     /// A label to show instead of the producer's default name.
     pub producer_name: Option<String>,
+    /// Whether to keep the wires' room while they are hidden, so that the logs stay in place.
+    pub keeps_gutter: bool,
     /// Extra buttons, each shown on the card of its node. Only the first entry for a node is used.
     pub buttons: Vec<(Node, ViewFn)>,
 }
@@ -164,8 +166,9 @@ fn Nodes(board: Board) -> impl IntoView {
     let lab = use_lab();
     let text = use_text();
     let is_b = board.is_b;
-    let names = use_context::<ClusterOverrides>().and_then(|overrides| overrides.run_names);
-    let name = names.map(|[a, b]| if is_b { b } else { a });
+    let overrides = use_context::<ClusterOverrides>().unwrap_or_default();
+    let keeps_gutter = overrides.keeps_gutter;
+    let name = overrides.run_names.map(|[a, b]| if is_b { b } else { a });
     let letter = if is_b { 'B' } else { 'A' };
 
     let heading = move || {
@@ -189,7 +192,7 @@ fn Nodes(board: Board) -> impl IntoView {
             aria-label=move || lab.run_b.read().is_some().then_some(letter)
         >
             {heading}
-            <div class="cl-grid" class:cl-wired=shows_network>
+            <div class="cl-grid" class:cl-wired=move || keeps_gutter || shows_network()>
                 <For each=move || board.rows_in_zone(None) key=|row| *row children=row />
                 <HeldMessages board />
                 {board.extra(|extras| extras.row(board))}

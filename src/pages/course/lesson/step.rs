@@ -1,5 +1,6 @@
 //! One lesson step: its text and question beside its simulation.
 
+use highwater_diagram::part::FigurePart;
 use highwater_i18n::say;
 use highwater_lessons::content;
 use highwater_lessons::walkthrough::Walkthrough;
@@ -67,6 +68,7 @@ pub fn Step(navigator: Navigator, number: usize) -> impl IntoView {
     let overrides = ClusterOverrides {
         run_names: comparison.map(|names| names.map(|name| name.replace('`', ""))),
         producer_name: clip.group.then(|| say!(use_text(), LessonGroup)),
+        keeps_gutter: clip.parts.has(FigurePart::Messages),
         ..ClusterOverrides::default()
     };
 
