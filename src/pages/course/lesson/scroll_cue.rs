@@ -29,9 +29,10 @@ impl ScrollCueTarget {
 
         let parts = match self {
             ScrollCueTarget::Question => ".question > fieldset",
+            // The reader has seen every played sentence in the caption.
             ScrollCueTarget::Content => {
                 ".lesson-text .lesson-prose > *, .question > :not(.question-actions, details), .lesson-afterword, .lesson-ending, \
-                .walk-sentences, .walk-conclusion > .lesson-prose > *, \
+                .walk-sentences:not(.walk-played), .walk-conclusion > .lesson-prose > *, \
                 .lesson-picture .cl-boards:not(.walk-spacer *), .lesson-picture > :not(.cluster-view, .lesson-layers, .walk-caption, .legend)"
             }
         };

@@ -158,9 +158,11 @@ fn fit_sentence(index: usize, is_first: bool) {
     if is_first || lanes > LANE_GROWTH {
         distance = distance.max(lanes);
     }
-    // The list has its full height from its first sentence on, so this scrolls only once.
+    // The list has its full height from its first sentence on, so this scrolls only once. It
+    // repeats what the reader has seen, so it is worth a scroll only if none of it would show.
     let played = overflow(".lesson-stage .walk-played");
-    if played <= cluster.top() - MARGIN {
+    let is_list_hidden = overflow(".lesson-stage .walk-played > :first-child") > 0.0;
+    if is_list_hidden && played <= cluster.top() - MARGIN {
         distance = distance.max(played);
     }
     if is_under_reply {
@@ -179,7 +181,8 @@ fn fit_sentence(index: usize, is_first: bool) {
         distance = distance.max(overflow(".question-status"));
     }
 
-    if distance.abs() > 1.0 {
+    // A scroll within the margin would reveal nothing.
+    if distance.abs().round() > MARGIN {
         window().scroll_by_with_x_and_y(0.0, distance);
     }
 }
