@@ -46,3 +46,36 @@ for (const step of ["in-sync-by-time/?step=3", "dead-machine/?step=5", "client-d
     expect(times.size).toBeGreaterThan(2);
   });
 }
+
+/** The place on the screen of each card of the cluster, of its log, and of the caption. */
+async function picturePlaces(page: Page): Promise<number[]> {
+  await settle(page);
+  const edges = (selector: string, edge: "top" | "left") =>
+    page.locator(`.lesson-picture :is(${selector}):visible`).evaluateAll((nodes, edge) => nodes.map((node) => node.getBoundingClientRect()[edge]), edge);
+  return [...(await edges(".cl-card", "top")), ...(await edges(".cl-log", "left")), ...(await edges(".walk-caption", "top"))];
+}
+
+for (const [step, change] of [
+  ["client-defaults/?step=1", "countdowns end"],
+  ["in-sync-by-time/?step=2", "a masked countdown appears"],
+  ["unknown-outcome/?step=2", "the logs gain bands"],
+  ["committed-but-not-yet-visible/?step=4", "fetches wait"],
+  ["the-first-fetch/?step=2", "the wires appear"],
+  ["every-field-of-a-fetch/?step=2", "a message appears"],
+  ["committed-but-not-yet-visible/?step=3", "the list of played sentences grows"],
+]) {
+  test(`the picture of ${step} stays in place when ${change}`, async ({ page }) => {
+    await page.setViewportSize({ width: 1440, height: 900 });
+    await open(page, `lessons/en/${step}`);
+    const before = await picturePlaces(page);
+    expect(before.length).toBeGreaterThan(5);
+
+    const onward = button(page, "Show me").or(continueButton(page));
+    do {
+      await onward.click();
+      // An answer can add a caption, which comes last.
+      const after = (await picturePlaces(page)).slice(0, before.length);
+      expect(after).toEqual(before.map((edge) => expect.closeTo(edge, 0)));
+    } while (await onward.count());
+  });
+}
