@@ -54,7 +54,7 @@ test.describe("without scripts", () => {
   test.use({ javaScriptEnabled: false });
   test("the front page has its answer and one legible drawing at every size", async ({ page }) => {
     await page.goto("./");
-    await expect(frontAnswer(page)).toContainText(/^Yes: 10 acknowledged records are lost\..*and made it the leader\.$/);
+    await expect(frontAnswer(page)).toContainText(/^Yes: 10 acknowledged records are lost\..*made it the leader, by replica order\.$/);
     await expect(storyLink(page)).toHaveAttribute("href", /scenario=four-toggles&/);
     const drawing = frontCharts(page).locator("svg:visible");
     for (const [width, height] of [[360, 640], [600, 900], [690, 900], [768, 1024], [1000, 700], [1366, 650], [1280, 800], [1920, 1080]]) {

@@ -180,7 +180,7 @@ fn the_opening_words_state_the_facts_of_the_run() {
             "A simulated cluster of three brokers gets two records a second. Then things go wrong.",
             "Yes: 10 acknowledged records are lost.",
             "acks=all waits only for in-sync replicas. Broker 2 was down and missed ten records. \
-             An unclean election (off by default) goes by replica order, and made it the leader.",
+             An unclean election (off by default) made it the leader, by replica order.",
         ]
     );
     // The translations write the broker and the count as digits.
@@ -197,7 +197,7 @@ fn the_opening_words_state_the_facts_of_the_run() {
         assert_eq!(pair[1].sent.at.since(pair[0].sent.at), Millis(500));
     }
 
-    // "An unclean election (off by default) goes by replica order, and made it the leader."
+    // "An unclean election (off by default) made it the leader, by replica order."
     let stale = BrokerId(2);
     let elections: Vec<_> = start.index().elections().collect();
     let [election] = elections[..] else {
