@@ -369,7 +369,7 @@ impl Timeline {
             timeline.delays = timeline.delays.at(timeline.end);
         }
 
-        timeline.marks.sort_by_key(|mark| {
+        timeline.marks.sort_by_cached_key(|mark| {
             // Among events with the same timestamp, sort only those of the `Story` column by event
             // id. The others keep their insertion order.
             let event = if mark.lane == Lane::Story {

@@ -141,7 +141,7 @@ impl Counts {
     pub(super) fn new(passages: &[Passage], panel: Panel) -> Counts {
         let failed = passages.iter().filter(|_| panel == Panel::Acks);
         let mut failures: Vec<_> = failed.filter_map(|it| it.left.zip(it.failure)).collect();
-        failures.sort_by_key(|(at, _)| *at);
+        failures.sort_by_cached_key(|(at, _)| *at);
 
         Counts {
             levels: levels(passages),
@@ -183,7 +183,7 @@ fn levels(passages: &[Passage]) -> Vec<(Millis, Level)> {
         .iter()
         .filter_map(|it| Some((it.waited_until()?.max(it.sent), true, it)));
     let mut changes: Vec<_> = arrivals.chain(departures).collect();
-    changes.sort_by_key(|(at, is_departure, _)| (*at, *is_departure));
+    changes.sort_by_cached_key(|(at, is_departure, _)| (*at, *is_departure));
 
     let mut levels: Vec<(Millis, Level)> = Vec::new();
     let mut level = Level::default();
@@ -210,7 +210,7 @@ fn losses(passages: &[Passage]) -> Vec<Loss> {
         return Vec::new();
     }
     let mut ordered: Vec<_> = passages.iter().collect();
-    ordered.sort_by_key(|passage| passage.counted());
+    ordered.sort_by_cached_key(|passage| passage.counted());
 
     let mut losses: Vec<Loss> = Vec::new();
     let mut rank = 0;

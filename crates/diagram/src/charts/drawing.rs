@@ -98,7 +98,7 @@ impl ChartDrawing {
         let plots = self.plots.chunk_by(|a, b| a.x == b.x).nth(axis)?;
         let x = plots[0].x_of(fraction);
         let mut gaps: Vec<_> = self.texts.iter().filter(|it| it.is_near(x, x)).collect();
-        gaps.sort_by_key(|text| text.y.start);
+        gaps.sort_by_cached_key(|text| text.y.start);
 
         let mut top = self.strips_top.unwrap_or(plots[0].y.start);
         let bottom = self.bottom_axis();

@@ -344,7 +344,7 @@ impl ClusterSnapshot {
                 ));
             }
         }
-        timers.sort_by_key(|timer| timer.deadline);
+        timers.sort_by_cached_key(|timer| timer.deadline);
 
         let producer_target = clients::producer_target(run, cluster, events);
         let followers = replicas
@@ -529,7 +529,7 @@ impl ClusterSnapshot {
         rows.extend(self.rows(parts).into_iter().map(Row::Node));
 
         // The sort is stable, so each heading stays above its brokers.
-        rows.sort_by_key(|row| match *row {
+        rows.sort_by_cached_key(|row| match *row {
             Row::Node(Node::Producer) => (0, None),
             Row::Node(node @ Node::Broker(_)) => (1, self.zones.index_of(node)),
             Row::Zone(index) => (1, Some(index)),

@@ -40,7 +40,7 @@ pub fn tree_levels(text: &Text, snapshot: &ClusterSnapshot, parts: Parts) -> [Ve
 
     let mut brokers = snapshot.rows(parts);
     brokers.retain(|node| matches!(node, Node::Broker(_)));
-    brokers.sort_by_key(|node| Some(*node) != leader);
+    brokers.sort_by_cached_key(|node| Some(*node) != leader);
     let mut brokers = brokers.into_iter().map(branch);
 
     [

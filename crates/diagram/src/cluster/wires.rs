@@ -87,7 +87,7 @@ pub fn wires(links: &[Link], rows: &[Row]) -> Vec<Wire> {
         .collect();
 
     // Each wire runs just outside all the shorter ones that it overlaps.
-    wires.sort_by_key(|wire| wire.sender_row().abs_diff(wire.receiver_row()));
+    wires.sort_by_cached_key(|wire| wire.sender_row().abs_diff(wire.receiver_row()));
     for index in 0..wires.len() {
         let inside = wires[..index].iter().filter(|w| w.overlaps(&wires[index]));
         wires[index].depth = inside.map(|wire| wire.depth + 1).max().unwrap_or(0);

@@ -118,7 +118,7 @@ fn is_same_entry(own: &Batch, other: &Batch, has_epochs: bool) -> bool {
 
 /// Sorts the ranges, and joins those that touch or overlap.
 pub fn merge_ranges(ranges: &mut Vec<Range<Offset>>) {
-    ranges.sort_by_key(|range| range.start);
+    ranges.sort_by_cached_key(|range| range.start);
     ranges.dedup_by(|next, kept| {
         let touches = next.start <= kept.end;
         if touches {

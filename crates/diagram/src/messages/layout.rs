@@ -272,7 +272,7 @@ fn lifeline_nodes(replicas: &[BrokerId], rows: &[MessageRow]) -> Vec<Node> {
             }
         }
     }
-    nodes.sort_by_key(|node| match node {
+    nodes.sort_by_cached_key(|node| match node {
         Node::Producer => 0,
         Node::Broker(_) => 1,
         Node::Consumer => 2,

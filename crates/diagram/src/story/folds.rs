@@ -119,7 +119,7 @@ impl Story {
         let mut order: Vec<usize> = (0..titles.len()).collect();
         // Among equally important scenes, short titles come first, so that the line names more of
         // them.
-        order.sort_by_key(|&position| {
+        order.sort_by_cached_key(|&position| {
             let title = &titles[position];
             (std::cmp::Reverse(title.importance), title.text.len())
         });

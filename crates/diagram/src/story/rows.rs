@@ -261,7 +261,7 @@ fn shown_scene_indexes(scenes: &[Scene], first: usize) -> Vec<usize> {
     let mut indexes: Vec<usize> = (first..scenes.len()).collect();
     if indexes.len() > MAX_SCENES {
         let from_edge = |index: usize| (index - first).min(scenes.len() - 1 - index);
-        indexes.sort_by_key(|&index| {
+        indexes.sort_by_cached_key(|&index| {
             (
                 from_edge(index) >= SCENES_KEPT_AT_EACH_END,
                 std::cmp::Reverse(scenes[index].role),

@@ -132,7 +132,7 @@ impl ChartWriter<'_> {
                 room.start == x.start || self.has_text_at(x.start, baseline(&area.y, *line))
             })
             .collect();
-        rooms.sort_by_key(|(_, room)| room.start > x.start);
+        rooms.sort_by_cached_key(|(_, room)| room.start > x.start);
 
         for (line, room) in rooms {
             let y = baseline(&area.y, line);
@@ -231,7 +231,7 @@ impl ChartWriter<'_> {
             .filter(|text| text.y.start < rows.end && rows.start < text.y.end)
             .map(|text| text.x.start - GAP..text.x.end + GAP)
             .collect();
-        taken.sort_by_key(|it| it.start);
+        taken.sort_by_cached_key(|it| it.start);
 
         let mut gaps = Vec::new();
         let mut reached = x.start;

@@ -246,7 +246,7 @@ impl<'a> ChartWriter<'a> {
             .filter(|text| area.has_line_through(&text.x, text.baseline()))
             .filter_map(|text| area.line_gap(&text.x, text.baseline()))
             .collect();
-        gaps.sort_by_key(|gap| gap.start);
+        gaps.sort_by_cached_key(|gap| gap.start);
 
         let path: String = area.lines.iter().map(|it| it.line_around(&gaps)).collect();
         self.write_path("chart-lag-line", "", &path);

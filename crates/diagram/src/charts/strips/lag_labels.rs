@@ -63,7 +63,7 @@ fn backlog_ends(strip: &Strip, hw: &Strip, end: Millis, shown: Times) -> Vec<Tim
     // A leader that is cut off leaves its healthy followers behind.
     let is_cut_off = |it: &Segment| matches!(it.state, State::Hw(HwState::LeaderCutOff, _));
     let mut faults = [own, hw.periods_of(|it| is_cut_off(it).then_some(()))].concat();
-    faults.sort_by_key(|(_, to)| *to);
+    faults.sort_by_cached_key(|(_, to)| *to);
 
     let backlogs = intersection(&strip.lags.leo.backlogs(end), &strip.following);
     let backlogs = intersection(&backlogs, &[shown]);
