@@ -145,10 +145,12 @@ impl Exclusion {
             let stays_in_isr = before.isr.contains(*id) && after.isr.contains(*id);
             is_working && stays_in_isr && before.leader != Some(*id)
         };
+        // The change that completes a reassignment can elect the broker that it adds to the ISR.
         if *kind == Election::FromIsr
+            && let Some(winner) = after.leader.filter(|id| before.isr.contains(*id))
             && let Some(broker) = brokers.iter().find(is_rival)
         {
-            let reason = ExclusionReason::OtherElected(after.leader?);
+            let reason = ExclusionReason::OtherElected(winner);
             return Some(Exclusion { broker, reason });
         }
 
