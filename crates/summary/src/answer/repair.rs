@@ -176,10 +176,12 @@ pub(super) fn faults_to_repair<'a>(
 ) -> Vec<&'a Interval<Fault>> {
     let status = facts.index.last();
     let repair = find(facts, delays);
-    // A stale leader can hide from the clients that the partition has none.
+    // A stale leader can hide from the clients that the partition has none, and a run that hit the
+    // limit cannot tell whether it needs a repair.
     let is_blocked = delays.writes.availability.needs_repair()
         || delays.reads.availability.needs_repair()
-        || !status.leaders.is_empty();
+        || !status.leaders.is_empty()
+        || facts.run.cut_off;
     if repair.is_none() && !(is_blocked && facts.final_cluster().acting_leader().is_none()) {
         return Vec::new();
     }
