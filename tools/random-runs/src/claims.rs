@@ -242,9 +242,9 @@ fn check_read_recovery(before: &SummarizedRun, after: &SummarizedRun) -> Result<
     Ok(u64::from(has_claim && (is_read || is_readable)))
 }
 
-/// The times of the acks, in order. A lone late ack, for the first sends after the previous ack, is
-/// left out if the producer then waits again: it ends no outage.
-fn acks_that_end_a_gap(verdict: &Verdict) -> Vec<Millis> {
+/// The times of the acks, in order. Under traffic, a lone late ack, for the first sends after the
+/// previous ack, is left out if the producer then waits again: it ends no outage.
+fn acks_that_end_a_gap(verdict: &Verdict, has_traffic: bool) -> Vec<Millis> {
     let mut last_send_by_ack = BTreeMap::new();
     for record in &verdict.records {
         if let Some(ack) = record.acknowledged {
@@ -259,7 +259,7 @@ fn acks_that_end_a_gap(verdict: &Verdict) -> Vec<Millis> {
         let waits_again = all
             .get(index + 1)
             .is_some_and(|(next, _)| next.since(at) >= LONG_WAIT);
-        if !(began_gap && at.since(sent) >= LONG_WAIT && waits_again) {
+        if !(has_traffic && began_gap && at.since(sent) >= LONG_WAIT && waits_again) {
             acks.push(at);
         }
     }
@@ -282,10 +282,11 @@ pub fn check_outage_lengths(case: &Case) -> Result<u64, String> {
     };
 
     // The claim holds only under steady traffic, and shrinking a failed case can remove sends.
-    let is_steady = verdict
-        .records
-        .windows(2)
-        .all(|pair| pair[1].sent.at.since(pair[0].sent.at) <= SEND_INTERVAL);
+    let sends = verdict.records.iter().map(|record| record.sent.at);
+    let previous = [Millis(0)].into_iter().chain(sends.clone());
+    let is_steady = sends
+        .zip(previous)
+        .all(|(at, previous)| at.since(previous) <= SEND_INTERVAL);
     let Some(last) = verdict
         .records
         .last()
@@ -294,7 +295,7 @@ pub fn check_outage_lengths(case: &Case) -> Result<u64, String> {
         return Ok(0);
     };
 
-    let acks = acks_that_end_a_gap(&verdict);
+    let acks = acks_that_end_a_gap(&verdict, case.has_traffic());
     // Ignore gaps between acks that begin after the last send, because the steady traffic has ended
     // by then.
     let waited = acks.windows(2).filter(|pair| pair[0] < last.sent.at);
