@@ -51,7 +51,7 @@ impl Change<'_> {
                 .is_some_and(|leader| self.reason != ChangeReason::SessionExpired(leader))
     }
 
-    fn min_isr(&self) -> u64 {
+    pub fn min_isr(&self) -> u64 {
         match self.event.cause.value(Quantity::MinIsr) {
             Some(Value::Count(min)) => *min,
             other => panic!("a partition change has {other:?} as its min ISR"),

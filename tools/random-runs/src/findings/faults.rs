@@ -1,7 +1,7 @@
 //! Checks the faults that an answer names.
 
 use highwater_core::kafka::event::{Event, EventKind, Incident, LinkState, Stop};
-use highwater_core::kafka::ids::{BrokerId, BrokerSet, EventId};
+use highwater_core::kafka::ids::{BrokerId, BrokerSet, EventId, Millis};
 use highwater_core::kafka::message::Node;
 use highwater_core::scenario::Action;
 use highwater_summary::answer::Period;
@@ -33,12 +33,20 @@ impl History<'_> {
 
     /// Whether a fault is unrepaired at the end, or was in force during one of `delays`, at the
     /// append of a record that is gone, or when a replica left the ISR and stayed out of it until
-    /// the partition had no leader.
+    /// the partition had no leader, or until a delay began below min ISR.
     pub fn has_mattered(&self, fault: &NamedFault, delays: &[Period]) -> bool {
         let was_in = |start, end| Window::new(self, Period { start, end }).had_fault(fault);
         let began_loss = |append: &Append| {
             let at = self.run.events[append.event.0 as usize].at;
             append.records.clone().any(|record| self.is_gone(record)) && was_in(at, Some(at))
+        };
+        // The leader can learn of a small ISR after the fault behind it has been repaired.
+        let is_missed = |exit: &Change<'_>, id| {
+            let mut later = self.changes.iter().filter(|it| it.event.id > exit.event.id);
+            let back = later.find(|it| it.after.isr.contains(id));
+            let absence = exit.event.at..=back.map_or(Millis(u64::MAX), |it| it.event.at);
+            (exit.after.isr.len() as u64) < exit.min_isr()
+                && delays.iter().any(|delay| absence.contains(&delay.start))
         };
         let excluded_replica = |exit: &Change<'_>| {
             let stays_out = |id| {
@@ -48,7 +56,7 @@ impl History<'_> {
                     it.after
                         .leader
                         .is_none_or(|id| self.was_fenced(id, it.event.id))
-                })
+                }) || is_missed(exit, id)
             };
             let at = exit.event.at;
             exit.before.isr.minus(&exit.after.isr).iter().any(stays_out) && was_in(at, Some(at))

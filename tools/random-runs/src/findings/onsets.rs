@@ -4,13 +4,14 @@ use highwater_core::kafka::event::{Event, EventKind};
 use highwater_core::kafka::ids::{EventId, Millis};
 use highwater_core::kafka::message::Node;
 use highwater_core::scenario::value::StepOutcome;
-use highwater_core::scenario::{Action, When};
+use highwater_core::scenario::{Action, Scenario, When};
 use highwater_summary::answer::Period;
 use highwater_summary::{
     Answer, Fault, FaultKind, Finding, LONG_WAIT, NOTICEABLE, NamedFault, Service,
 };
 
 use super::history::History;
+use crate::claims::send_step;
 use crate::{Case, SummarizedRun};
 
 /// Checks each client's longest outage, if it lasted a second. An outage that ended needs no cause
@@ -36,8 +37,22 @@ pub fn check_named(case: &Case, history: &History<'_>, answer: &Answer) -> Resul
 
         let mut faults = faults_at_start(history, outage);
         checked += faults.len() as u64;
-        faults.retain(|fault| !is_named(answer, fault));
-        if !faults.is_empty() && !begins_without(case, history, &faults, service, outage.start) {
+        faults.retain(|fault| !is_named(answer, fault) && !only_moves_sends(fault, service));
+        if faults.is_empty() {
+            continue;
+        }
+
+        let mut changed = without(history, &faults);
+        let mut is_coincidence = begins_at(case, &changed, service, outage.start);
+        if !is_coincidence && service == Service::Writes && availability.is_idle {
+            // An idle partition reports a stall only if it ends soon, so ask a send.
+            let steps = &history.run.steps;
+            let place = steps.partition_point(|it| it.began.is_some_and(|at| at <= outage.start));
+            let send = send_step(When::At(outage.start), None);
+            changed.steps.insert(place, send);
+            is_coincidence = begins_at(case, &changed, service, outage.start);
+        }
+        if !is_coincidence {
             return Err(format!(
                 "the cause line omits the fault that began an outage: {faults:?} for {service:?} in {outage:?}"
             ));
@@ -117,15 +132,21 @@ fn is_named(answer: &Answer, wanted: &StepFault) -> bool {
     })
 }
 
-/// Whether `service` also stops at `start` without `faults`, which then only coincided with that.
-/// Every other step keeps its time.
-fn begins_without(
-    case: &Case,
-    history: &History<'_>,
-    faults: &[StepFault],
-    service: Service,
-    start: Millis,
-) -> bool {
+/// Whether `fault` is on a producer's link, although the outage is the consumer's. It can move the
+/// sends away from a stale leader, but keeps no broker from serving reads.
+fn only_moves_sends(fault: &StepFault, service: Service) -> bool {
+    service == Service::Reads
+        && matches!(
+            fault.fault,
+            Fault::Broker(
+                _,
+                FaultKind::Cut(Node::Producer) | FaultKind::HeldLink(Node::Producer)
+            )
+        )
+}
+
+/// The run's scenario without `faults`. Every other step keeps its time.
+fn without(history: &History<'_>, faults: &[StepFault]) -> Scenario {
     let mut changed = history.run.scenario.clone();
     for (step, record) in changed.steps.iter_mut().zip(&history.run.steps) {
         step.when = record.began.map_or(step.when, When::At);
@@ -133,8 +154,12 @@ fn begins_without(
     for fault in faults {
         changed.steps[fault.step].action = Action::Check;
     }
+    changed
+}
 
-    let outages = SummarizedRun::new(case.run_variant(&changed, 5))
+/// Whether `service` stops at `start` in the `changed` scenario too.
+fn begins_at(case: &Case, changed: &Scenario, service: Service, start: Millis) -> bool {
+    let outages = SummarizedRun::new(case.run_variant(changed, 5))
         .summary
         .outages;
     let outages = match service {
