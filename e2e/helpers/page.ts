@@ -20,9 +20,11 @@ export interface Watched {
 export const test = base.extend<{ watched: Watched; clock: Clock }>({
   clock: async ({ page }, use) => use(await Clock.install(page)),
   watched: [
-    async ({ page, baseURL }, use) => {
+    async ({ page, baseURL, javaScriptEnabled }, use) => {
       const origins = new Set([new URL(baseURL ?? "").origin]);
       const watched: Watched = { complaints: [], foreign: [], origins, expected: [] };
+      // Without scripts, Chromium warns of the app's preloads if the page stays open for a few seconds.
+      if (!javaScriptEnabled) watched.expected.push(/was preloaded using link preload but not used/);
       page.on("console", (message) => {
         if (message.type() === "error" || message.type() === "warning") {
           watched.complaints.push(`console ${message.type()}: ${message.text()} (${message.location().url})`);
