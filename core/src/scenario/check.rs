@@ -85,7 +85,7 @@ pub fn check(scenario: &Scenario) -> Vec<Fault> {
         checker.check_step(index, &step.action);
     }
 
-    checker.faults.sort_by_key(|fault| fault.place);
+    checker.faults.sort_by_cached_key(|fault| fault.place);
     checker.faults
 }
 

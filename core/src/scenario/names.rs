@@ -415,7 +415,7 @@ pub fn set_all(
         }
     }
 
-    errors.sort_by_key(|error| error.0);
+    errors.sort_by_cached_key(|error| error.0);
     if errors.is_empty() {
         Ok(())
     } else {

@@ -564,7 +564,8 @@ impl Parser {
             });
         }
 
-        self.errors.sort_by_key(|error| (error.line, error.column));
+        self.errors
+            .sort_by_cached_key(|error| (error.line, error.column));
         self.errors.dedup_by_key(|error| error.line);
         self.errors.truncate(MAX_ERRORS);
         Err(self.errors)

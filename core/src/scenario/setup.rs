@@ -87,7 +87,7 @@ impl ScriptSetup {
             }
         }
 
-        errors.sort_by_key(|error| error.0);
+        errors.sort_by_cached_key(|error| error.0);
         if errors.is_empty() {
             Ok(())
         } else {

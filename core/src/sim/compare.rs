@@ -158,7 +158,7 @@ pub fn compare(a: (&Run, &Verdict), b: (&Run, &Verdict)) -> Comparison {
     }
 
     let key = |d: &Difference| (d.at(), d.kind != Kind::Outcome, d.subject);
-    differences.sort_by_key(key);
+    differences.sort_by_cached_key(key);
     Comparison {
         differences,
         cut_off: run_a.cut_off || run_b.cut_off,

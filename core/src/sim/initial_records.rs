@@ -22,7 +22,7 @@ pub(super) fn lost(start: &Start, survivors: &[&Broker]) -> Vec<Range<Offset>> {
         .flat_map(|b| b.log.batches())
         .filter(|batch| batch.payload == Payload::Before)
         .collect();
-    kept.sort_by_key(|batch| batch.base);
+    kept.sort_by_cached_key(|batch| batch.base);
 
     let mut lost = Vec::new();
     for replica in &start.replicas {
@@ -44,7 +44,7 @@ pub(super) fn lost(start: &Start, survivors: &[&Broker]) -> Vec<Range<Offset>> {
 /// Sorts ranges, drops the empty ones, and joins those that touch or overlap.
 fn merge_ranges(mut ranges: Vec<Range<Offset>>) -> Vec<Range<Offset>> {
     ranges.retain(|range| !range.is_empty());
-    ranges.sort_by_key(|range| range.start);
+    ranges.sort_by_cached_key(|range| range.start);
     ranges.dedup_by(|next, merged| {
         let touches = next.start <= merged.end;
         if touches {

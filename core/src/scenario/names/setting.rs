@@ -31,7 +31,7 @@ fn read_racks(text: &str) -> Option<Vec<(BrokerId, String)>> {
         }
         racks.push((broker, read_rack(rack)?));
     }
-    racks.sort_by_key(|rack| rack.0);
+    racks.sort_by_cached_key(|rack| rack.0);
     Some(racks)
 }
 
