@@ -136,10 +136,14 @@ impl Lags {
         let exact = Lags::exact(timeline, broker);
         let mut hw = exact.hw.without_flicker(timeline.end);
         hw.level_bursts(&exact.leo, timeline.end);
-        Lags {
-            hw,
-            leo: exact.leo.without_flicker(timeline.end),
+
+        // In live play, a backlog's newest step is still brief, but it is no flicker.
+        let mut leo = exact.leo.without_flicker(timeline.end);
+        let backlog = leo.at(timeline.end);
+        if backlog > 0 {
+            leo.0.extend(exact.leo.0.last().filter(|it| it.1 > backlog));
         }
+        Lags { hw, leo }
     }
 }
 

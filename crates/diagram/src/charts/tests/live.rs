@@ -346,3 +346,13 @@ fn the_hw_lags_line_stays_clear_of_the_number_not_copied() {
     }
     assert!(labels >= 60, "{labels}");
 }
+
+#[test]
+fn the_number_not_copied_includes_a_record_that_was_just_appended() {
+    // Broker 2 stops with 8 records, and a record is sent every 500 ms.
+    let front = Finished::of(FRONT_PAGE);
+    for (ms, missed) in [(6_950, 5), (7_010, 6), (7_090, 6), (7_400, 6)] {
+        let drawing = frame(&[&front], ms).svg(0, 1_360);
+        assert!(draws(&drawing, &format!("{missed} not copied")), "{ms} ms");
+    }
+}
