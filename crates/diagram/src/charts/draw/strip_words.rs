@@ -210,7 +210,7 @@ impl ChartWriter<'_> {
             self.gaps(&room, y).into_iter().find_map(|gap| {
                 let fitted = WORD.fit(slice::from_ref(label), length(&gap))?;
                 let x = gap.start..gap.start + fitted.width;
-                (!area.has_line_through(&x, y)).then_some((x.start, y, fitted))
+                (!area.has_line_near(&x, y)).then_some((x.start, y, fitted))
             })
         });
         if let Some((x, y, fitted)) = place {
