@@ -79,3 +79,11 @@ for (const [step, change] of [
     } while (await onward.count());
   });
 }
+
+test("a broker's cards in runs A and B stand level, although only one has a decision line", async ({ page }) => {
+  await open(page, "lessons/en/first-ten-minutes/?step=7");
+  const cards = page.getByRole("group", { name: "Broker 3", exact: true });
+  await expect(cards).toHaveCount(2);
+  const tops = () => cards.evaluateAll((nodes) => new Set(nodes.map((node) => Math.round(node.getBoundingClientRect().top))).size);
+  await expect.poll(tops).toBe(1);
+});

@@ -84,8 +84,8 @@ pub fn fit(
     });
 }
 
-/// Sets `--tallest` on the nth match of `selector` in each child of `node`, to the greatest height
-/// that an nth match has had at the present width. A subgrid cannot do this across query containers.
+/// Sets `--tallest` on each match of `selector` in `node`, to the greatest height that a match with
+/// its `aria-label` has had at the present width. A subgrid cannot do this across query containers.
 ///
 /// It measures again when `node` is resized, or a signal that `track` reads changes.
 pub fn share_heights(node: NodeRef<Div>, selector: &'static str, track: impl Fn() + 'static) {
@@ -105,34 +105,34 @@ pub fn share_heights(node: NodeRef<Div>, selector: &'static str, track: impl Fn(
                     *width = parent.client_width();
                     tallest.clear();
                 }
-                raise_to_tallest(&parent, selector, tallest);
+                raise_to_tallest(&select_all(&parent, selector), tallest);
             });
         });
     });
 }
 
-fn raise_to_tallest(parent: &Element, selector: &str, tallest: &mut Vec<f64>) {
-    let mut parts = Vec::new();
-    for layer in select_all(parent, ":scope > *") {
-        parts.extend(select_all(&layer, selector).into_iter().enumerate());
-    }
+fn raise_to_tallest(parts: &[Element], tallest: &mut Vec<(Option<String>, f64)>) {
+    let name = |part: &Element| part.get_attribute("aria-label");
     let reserve = |part: &Element, height: f64| {
         let style = HtmlElement::style(part.unchecked_ref());
         let _ = style.set_property("--tallest", &format!("{height}px"));
     };
 
     // Separate passes need only one layout.
-    for (_, part) in &parts {
+    for part in parts {
         reserve(part, 0.0);
     }
-    for (index, part) in &parts {
-        if *index == tallest.len() {
-            tallest.push(0.0);
+    for part in parts {
+        let height = css_height(part).unwrap_or(0.0);
+        match tallest.iter_mut().find(|(known, _)| *known == name(part)) {
+            Some((_, greatest)) => *greatest = greatest.max(height),
+            None => tallest.push((name(part), height)),
         }
-        tallest[*index] = tallest[*index].max(css_height(part).unwrap_or(0.0));
     }
-    for (index, part) in &parts {
-        reserve(part, tallest[*index]);
+    for part in parts {
+        if let Some((_, height)) = tallest.iter().find(|(known, _)| *known == name(part)) {
+            reserve(part, *height);
+        }
     }
 }
 
