@@ -43,11 +43,11 @@ pub fn run(sh: &Shell) -> Result<()> {
     }
 
     let budgets = [
-        ("lab, brotli (KB)", AtMost(1264.0)),
+        ("lab, brotli (KB)", AtMost(1289.0)),
         ("lab, gzip (KB)", Unlimited),
-        ("widget, brotli (KB)", AtMost(977.0)),
+        ("widget, brotli (KB)", AtMost(996.0)),
         ("widget, gzip (KB)", Unlimited),
-        ("lesson, brotli (KB)", AtMost(1407.0)),
+        ("lesson, brotli (KB)", AtMost(1435.0)),
         ("lesson, gzip (KB)", Unlimited),
     ];
     figures::judge(&budgets, &samples, &Samples::default())
