@@ -100,16 +100,24 @@ impl ChartDrawing {
         let mut gaps: Vec<_> = self.texts.iter().filter(|it| it.is_near(x, x)).collect();
         gaps.sort_by_cached_key(|text| text.y.start);
 
-        let mut top = self.strips_top.unwrap_or(plots[0].y.start);
         let bottom = self.bottom_axis();
-        let mut pieces = Vec::new();
-        for gap in gaps {
-            pieces.push(top..(gap.y.start - VERTICAL_CLEARANCE).min(bottom));
-            top = top.max(gap.y.end + VERTICAL_CLEARANCE);
-        }
-        pieces.push(top..bottom);
+        let pieces_with = |clearance: i32| {
+            let mut top = self.strips_top.unwrap_or(plots[0].y.start);
+            let mut pieces = Vec::new();
+            for gap in &gaps {
+                pieces.push(top..(gap.y.start - clearance).min(bottom));
+                top = top.max(gap.y.end + clearance);
+            }
+            pieces.push(top..bottom);
+            pieces.retain(|piece| piece.end - piece.start >= MIN_LINE_PIECE);
+            pieces
+        };
 
-        pieces.retain(|piece| piece.end - piece.start >= MIN_LINE_PIECE);
+        // In a low chart, the clearance can leave nothing of the line.
+        let mut pieces = pieces_with(VERTICAL_CLEARANCE);
+        if pieces.is_empty() {
+            pieces.extend(pieces_with(0).pop());
+        }
         Some((x, pieces))
     }
 
