@@ -32,3 +32,11 @@ for (const viewport of [{ width: 1440, height: 900 }, { width: 1366, height: 650
     expect(await page.evaluate(({ x, y }) => !!document.elementFromPoint(x - 40, y - 20)?.closest(".lesson-step"), spot)).toBe(false);
   });
 }
+
+test("Next takes the focus from the scroll cue when the reader scrolls by other means", async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 500 });
+  await open(page, "lessons/en/hw-is-the-lowest-leo/?step=4");
+  await page.locator(".lesson-cue").focus();
+  await page.keyboard.press("End");
+  await expect(page.locator("#next-4")).toBeFocused();
+});

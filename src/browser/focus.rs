@@ -28,6 +28,11 @@ pub fn without_scrolling(id: &str) {
     }
 }
 
+/// Whether the element `id` has the focus.
+pub fn is_on(id: &str) -> bool {
+    document().active_element().is_some_and(|it| it.id() == id)
+}
+
 /// Moves the focus through the buttons in `menu` for an arrow key, Home or End. Returns false for
 /// any other key.
 pub fn move_with_arrow_keys(menu: &Element, key: &str) -> bool {

@@ -57,9 +57,24 @@ pub fn ScrollCue(
     let was_read = StoredValue::new(false);
 
     let distance = move || target.try_get_untracked()??.scroll_distance();
+    let focus_successor = move || {
+        let successor = if target.try_get_untracked() == Some(Some(ScrollCueTarget::Question)) {
+            format!("question-{number}-choices")
+        } else {
+            format!("next-{number}")
+        };
+        // CSS hides Next while this button is visible. Wait a frame for the scroll event to swap
+        // them, so Next can take focus.
+        request_animation_frame(move || focus::without_scrolling(&successor));
+    };
     let measure = move || {
-        let below = distance().is_some_and(|distance| distance > 1.0);
-        is_below.try_set(below && was_read.try_get_value() == Some(false));
+        let below = distance().is_some_and(|distance| distance > 1.0)
+            && was_read.try_get_value() == Some(false);
+        // The reader may scroll by other means while this button has the focus.
+        if !below && focus::is_on(&format!("cue-{number}")) {
+            focus_successor();
+        }
+        is_below.try_set(below);
     };
     let on_scroll = move || {
         measure();
@@ -87,14 +102,7 @@ pub fn ScrollCue(
     let targets_question = move || target.get() == Some(ScrollCueTarget::Question);
     let press = move |_| {
         scroll::down_by(distance().unwrap_or_default().max(0.0));
-        let successor = if untrack(targets_question) {
-            format!("question-{number}-choices")
-        } else {
-            format!("next-{number}")
-        };
-        // CSS hides Next while this button is visible. Wait a frame for the scroll event to swap
-        // them, so Next can take focus.
-        request_animation_frame(move || focus::without_scrolling(&successor));
+        focus_successor();
     };
 
     let label = move || {
