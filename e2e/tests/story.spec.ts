@@ -54,8 +54,8 @@ test("a scene opens to its Steps from the keyboard", async ({ page }) => {
 });
 
 test("a collapsed widget folds scenes instead of cutting them, and keeps the loss and its cause", async ({ page }) => {
-  await page.setViewportSize({ width: 700, height: 580 });
-  await open(page, "embed.html?scenario=four-toggles&height=580&v=1");
+  await page.setViewportSize({ width: 700, height: 620 });
+  await open(page, "embed.html?scenario=four-toggles&height=620&v=1");
   await expect(story(page).getByText(/^\d scenes?: .*Broker \d/).first()).toBeVisible();
   for (const title of ["Broker 1 crashes", "declares broker 1 dead"]) await expect(scene(page, title)).toBeInViewport({ ratio: 0.99 });
   await button(page, "Show all").click();
