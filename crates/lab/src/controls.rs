@@ -150,6 +150,11 @@ impl ControlSet {
         })
     }
 
+    /// Makes the buttons the first items of the menu.
+    pub fn move_buttons_to_menu(&mut self) {
+        self.menu.splice(..0, self.buttons.drain(..));
+    }
+
     /// Removes the actions that `buttons` do not allow, and makes buttons of the rest.
     fn keep_only(&mut self, buttons: Buttons) {
         // Crash stays last, where Restart takes its place.

@@ -3,6 +3,7 @@
 mod bands;
 mod log;
 pub mod message;
+pub mod stage;
 mod status;
 
 use highwater_core::kafka::ids::{BrokerId, Millis};
@@ -22,7 +23,9 @@ use crate::steps::labels::offset_names;
 pub use bands::{Band, band_rows, bands};
 pub use log::{CellLabel, OffsetMark, cell_labels, describe_log, legend_entries, offset_marks};
 pub use message::in_flight_message_label;
-pub use status::{role_labels, send_labels, status_labels, topic_labels, zone_voter_labels};
+pub use status::{
+    reported_leo_label, role_labels, send_labels, status_labels, topic_labels, zone_voter_labels,
+};
 
 /// The text in place of a value that an open question asks for.
 pub const MASKED: &str = "?";

@@ -21,6 +21,7 @@ use highwater_core::kafka::record::{Batch, Payload};
 use highwater_core::sim::Run;
 
 use super::history;
+use super::records::RecordRows;
 use crate::marks::{Commits, LogMarks, RecordMark, is_in_pending_transaction, logs_have_epochs};
 
 /// If all logs together span at most this many offsets, each offset gets its own column.
@@ -75,6 +76,9 @@ pub struct Cell {
     pub epoch: Option<LeaderEpoch>,
     /// Whether the log already has all of the cell's records at lower offsets.
     pub is_duplicate: bool,
+    /// Whether the cell has lost records, or is empty where another log has them. Only the stage
+    /// sets it.
+    pub is_lost: bool,
 }
 
 impl Cell {
@@ -133,6 +137,7 @@ impl Cell {
             is_duplicate: duplicates
                 .iter()
                 .any(|range| range.start <= offsets.start && offsets.end <= range.end),
+            is_lost: false,
             offsets,
             slots,
         }
@@ -189,6 +194,22 @@ pub(super) fn cells(
             columns.iter().cloned().map(cell).collect()
         })
         .collect()
+}
+
+/// Sets [`Cell::is_lost`] in `logs`, which have the same columns.
+pub(super) fn mark_losses(logs: &mut [Vec<Cell>], rows: &RecordRows) {
+    let mut columns = Set::new();
+    for (column, cell) in logs.iter_mut().flat_map(|log| log.iter_mut().enumerate()) {
+        if let Some(Payload::Records { first }) = cell.payload
+            && rows.are_lost(first..first + cell.count())
+        {
+            cell.is_lost = true;
+            columns.insert(column);
+        }
+    }
+    for (column, cell) in logs.iter_mut().flat_map(|log| log.iter_mut().enumerate()) {
+        cell.is_lost |= cell.mark.is_none() && columns.contains(&column);
+    }
 }
 
 /// The offsets of every copy of a record in `log` but the first.

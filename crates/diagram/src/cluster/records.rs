@@ -6,6 +6,7 @@
 
 mod clients;
 mod log;
+mod loss;
 mod shapes;
 mod strip;
 pub mod words;
@@ -21,6 +22,7 @@ use highwater_core::sim::{Impact, Instant, Run, Verdict};
 use highwater_summary::losses::Losses;
 use highwater_summary::{NOTICEABLE, WaitReason};
 
+pub use loss::LossPart;
 pub use shapes::{SAMPLE_SIZE, draw_sample};
 pub use strip::RowStrip;
 
@@ -59,6 +61,8 @@ pub enum RowMark {
     HwLine,
     /// The line of a [`Join`].
     JoinLine,
+    /// The outline of a lost record that a broker lacks.
+    Lacked,
 }
 
 /// Consecutive records in the same state.
@@ -88,6 +92,13 @@ pub struct Join {
     pub truncated: u64,
 }
 
+impl Join {
+    /// Whether every record is lost. The stage then draws their outlines instead of a line.
+    pub fn is_all_lost(&self) -> bool {
+        self.lost == self.records.end - self.records.start
+    }
+}
+
 /// The records of a client or a broker.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct RecordRow {
@@ -98,6 +109,10 @@ pub struct RecordRow {
     pub joins: Vec<Join>,
     /// How many lost records a broker had, and truncated.
     pub truncated: u64,
+    /// How many lost records a broker had, and lacks without having truncated them.
+    erased: u64,
+    /// The lost records that a broker lacks.
+    pub lacked: Vec<Range<u64>>,
     /// The number of columns left of a broker's HW line. `None` if the records below its HW are not
     /// its leftmost ones.
     pub hw_column: Option<u64>,
@@ -116,6 +131,11 @@ impl RecordRow {
     /// The span that has `record`, if the node has it.
     pub fn span_of(&self, record: u64) -> Option<&Span> {
         self.spans.iter().find(|it| it.records.contains(&record))
+    }
+
+    /// Whether `record` is lost, and this broker lacks it.
+    pub fn lacks_lost(&self, record: u64) -> bool {
+        self.lacked.iter().any(|it| it.contains(&record))
     }
 
     pub fn lost_count(&self) -> u64 {
@@ -153,6 +173,8 @@ pub struct RecordRows {
     rows: Vec<(Node, RecordRow)>,
     /// The number of records sent so far.
     pub sent: u64,
+    /// The records lost so far.
+    lost: Vec<Range<u64>>,
     /// The first record that was sent too recently for its wait to be noticeable.
     first_recent: u64,
     pub context: RowContext,
@@ -189,6 +211,7 @@ impl RecordRows {
         RecordRows {
             rows,
             sent: sent as u64,
+            lost: lost.ranges(|_| true),
             first_recent: earlier as u64 + 1,
             context: source.context.clone(),
         }
@@ -222,6 +245,20 @@ impl<T: Copy + Default> PerRecord<T> {
         if let Some(slot) = self.0.get_mut((record as usize).wrapping_sub(1)) {
             *slot = value;
         }
+    }
+}
+
+impl PerRecord<bool> {
+    /// The ranges of the records that are set, and that `keep` accepts.
+    fn ranges(&self, keep: impl Fn(u64) -> bool) -> Vec<Range<u64>> {
+        let mut ranges: Vec<Range<u64>> = Vec::new();
+        for record in (1..=self.count() as u64).filter(|it| self.get(*it) && keep(*it)) {
+            match ranges.last_mut() {
+                Some(last) if last.end == record => last.end += 1,
+                _ => ranges.push(record..record + 1),
+            }
+        }
+        ranges
     }
 }
 

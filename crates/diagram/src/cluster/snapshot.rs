@@ -31,6 +31,8 @@ enum LogStyle<'a> {
     /// Long logs have about `columns` cells.
     Cells {
         columns: u64,
+        /// Adds [`ClusterSnapshot::record_facts`].
+        source: Option<RowSource<'a>>,
     },
     RecordRows(RowSource<'a>),
 }
@@ -219,6 +221,10 @@ pub struct ClusterSnapshot {
     pub zones: Zones,
     /// The record rows. They replace the cells, `sends` and the consumer's lists of records.
     pub records: Option<RecordRows>,
+    /// The same facts for the labels of a stage that draws cells.
+    cell_facts: Option<RecordRows>,
+    /// Whether the snapshot is for the stage, which has one line and one label for each node.
+    pub is_stage: bool,
 }
 
 /// The in-sync followers that have not reported the LEO that the oldest pending write requires.
@@ -273,7 +279,10 @@ impl ClusterSnapshot {
             run,
             &RunIndex::new(run),
             instant,
-            LogStyle::Cells { columns },
+            LogStyle::Cells {
+                columns,
+                source: None,
+            },
             &[],
         )
     }
@@ -314,9 +323,15 @@ impl ClusterSnapshot {
             .collect();
 
         let mut records = None;
+        let mut cell_facts = None;
         let (consumer, (sends, has_earlier_sends)) = match style {
-            LogStyle::Cells { columns } => {
-                let logs = log::cells(run, cluster, events, &replicas, columns);
+            LogStyle::Cells { columns, source } => {
+                let mut logs = log::cells(run, cluster, events, &replicas, columns);
+                if let Some(source) = source {
+                    let rows = RecordRows::new(run, source, instant, cluster, events);
+                    log::mark_losses(&mut logs, &rows);
+                    cell_facts = Some(rows);
+                }
                 for (replica, cells) in brokers.iter_mut().zip(logs) {
                     replica.cells = cells;
                 }
@@ -390,6 +405,8 @@ impl ClusterSnapshot {
             flights: network::flights(run, simulation, events, instant.at),
             zones: Zones::default(),
             records,
+            cell_facts,
+            is_stage: false,
         }
     }
 
@@ -402,7 +419,11 @@ impl ClusterSnapshot {
         instant: Instant,
         columns: u64,
     ) -> ClusterSnapshot {
-        ClusterSnapshot::of_script(script, run, index, instant, LogStyle::Cells { columns })
+        let style = LogStyle::Cells {
+            columns,
+            source: None,
+        };
+        ClusterSnapshot::of_script(script, run, index, instant, style)
     }
 
     /// Like [`ClusterSnapshot::with_zones`], but with record rows instead of cells.
@@ -414,6 +435,33 @@ impl ClusterSnapshot {
         source: RowSource<'_>,
     ) -> ClusterSnapshot {
         ClusterSnapshot::of_script(script, run, index, instant, LogStyle::RecordRows(source))
+    }
+
+    /// A snapshot for the stage. Long logs have about `cells` cells, and `None` gives record rows.
+    pub fn for_stage(
+        script: &Script,
+        run: &Run,
+        index: &RunIndex,
+        instant: Instant,
+        source: RowSource<'_>,
+        cells: Option<u64>,
+    ) -> ClusterSnapshot {
+        let style = match cells {
+            Some(columns) => LogStyle::Cells {
+                columns,
+                source: Some(source),
+            },
+            None => LogStyle::RecordRows(source),
+        };
+        ClusterSnapshot {
+            is_stage: true,
+            ..ClusterSnapshot::of_script(script, run, index, instant, style)
+        }
+    }
+
+    /// Who has which record. The stage knows this in both notations.
+    pub fn record_facts(&self) -> Option<&RecordRows> {
+        self.records.as_ref().or(self.cell_facts.as_ref())
     }
 
     fn of_script(
@@ -468,13 +516,13 @@ impl ClusterSnapshot {
     }
 
     /// The countdown to draw on `node`, which has room for only the most urgent one. Session timers
-    /// go on the controller, or on their broker if `parts` hides the controller.
+    /// go on the controller, or on their broker on the stage and if `parts` hides the controller.
     pub fn timer_shown_on(&self, node: Node, parts: Parts) -> Option<Timer> {
         let shows_lag = parts.has(FigurePart::Isr) && !parts.masks(Mask::Isr) && !parts.tree;
         let all = self.timers.iter().copied().filter(|timer| !timer.is_hidden);
         let mut timers = all.filter(|timer| shows_lag || timer.kind == TimerKind::Session);
-        let is_on_controller =
-            |timer: &Timer| parts.has_node(Node::Controller) && timer.kind == TimerKind::Session;
+        let has_controller = parts.has_node(Node::Controller) && !self.is_stage;
+        let is_on_controller = |timer: &Timer| has_controller && timer.kind == TimerKind::Session;
 
         match node {
             Node::Controller => timers.find(is_on_controller),

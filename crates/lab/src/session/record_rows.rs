@@ -10,6 +10,9 @@ use highwater_summary::Service;
 
 use super::{RunResult, Session};
 
+/// The number of records that the stage's rows have room for at first.
+const STAGE_COLUMNS: u64 = 30;
+
 impl Session {
     /// Whether the cluster view has a column for each record, instead of a cell for each offset.
     /// A lesson's steps and questions, which never play live, keep their cells.
@@ -30,6 +33,23 @@ impl Session {
             records.partition_point(|record| record.sent.at <= end) as u64
         });
         Some(result.row_context(self.playhead().at, sends.max()?))
+    }
+
+    /// Like [`Session::row_context`], for the stage, whose labels need it in both notations.
+    pub fn stage_context(&self, result: &RunResult, parts: Parts) -> RowContext {
+        let now = self.playhead().at;
+        let mut context = self
+            .row_context(result, parts)
+            .unwrap_or_else(|| result.row_context(now, 0));
+
+        let is_full = |run: &RunResult| {
+            let first_beyond = run.verdict.records.get(STAGE_COLUMNS as usize);
+            first_beyond.is_some_and(|it| !self.is_live() || it.sent.at <= now)
+        };
+        if !self.runs().any(is_full) {
+            context.columns = STAGE_COLUMNS;
+        }
+        context
     }
 }
 
@@ -66,12 +86,35 @@ impl RunResult {
 
     /// The values that a cluster view with record rows shows at `instant`.
     pub fn record_snapshot(&self, instant: Instant, context: &RowContext) -> ClusterSnapshot {
-        let source = RowSource {
+        let source = self.row_source(context);
+        ClusterSnapshot::with_record_rows(&self.script, &self.run, self.index(), instant, source)
+    }
+
+    /// The values that the stage shows at `instant`. `cells` is the result of
+    /// [`RunResult::log_cells`], or `None` for record rows.
+    pub fn stage_snapshot(
+        &self,
+        instant: Instant,
+        context: &RowContext,
+        cells: Option<u64>,
+    ) -> ClusterSnapshot {
+        let source = self.row_source(context);
+        ClusterSnapshot::for_stage(
+            &self.script,
+            &self.run,
+            self.index(),
+            instant,
+            source,
+            cells,
+        )
+    }
+
+    fn row_source<'a>(&'a self, context: &'a RowContext) -> RowSource<'a> {
+        RowSource {
             verdict: &self.verdict,
             impact: &self.impact,
             losses: &self.summary.losses,
             context,
-        };
-        ClusterSnapshot::with_record_rows(&self.script, &self.run, self.index(), instant, source)
+        }
     }
 }

@@ -178,6 +178,12 @@ impl RunResult {
 
     /// The values that a page's cluster view shows at `instant`.
     pub fn cluster_snapshot(&self, instant: Instant, is_half_width: bool) -> ClusterSnapshot {
+        let columns = self.log_cells(is_half_width);
+        ClusterSnapshot::with_zones(&self.script, &self.run, self.index(), instant, columns)
+    }
+
+    /// The number of cells in the drawing of a long log.
+    pub fn log_cells(&self, is_half_width: bool) -> u64 {
         let columns = if is_half_width {
             HALF_WIDTH_LOG_CELLS
         } else {
@@ -185,13 +191,7 @@ impl RunResult {
         };
         // Longer record names need wider cells.
         let extra_digits = self.verdict.records.len().clamp(1, 100).ilog10();
-        ClusterSnapshot::with_zones(
-            &self.script,
-            &self.run,
-            self.index(),
-            instant,
-            columns - u64::from(extra_digits),
-        )
+        columns - u64::from(extra_digits)
     }
 
     /// The latest instant up to `now` at which the cluster view needs a new snapshot, if it hides

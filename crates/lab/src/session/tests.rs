@@ -22,6 +22,7 @@ mod playback;
 mod present_cause;
 mod record_rows;
 mod scenarios;
+mod stage;
 mod traffic;
 mod waits;
 mod zones;

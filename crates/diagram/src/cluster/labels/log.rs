@@ -50,6 +50,8 @@ fn cell_label(text: &Text, replica: &Replica, cell: &Cell, parts: Parts) -> Cell
         slots: cell.slots,
         tooltip: cell_tooltip(text, cell, parts),
         class: match displayed_record_state(replica, cell, parts) {
+            None if cell.is_lost => "cl-lacked",
+            Some(mark) if cell.is_lost && mark != RecordMark::Dropped => "mark mark-lost",
             Some(mark) => mark.class(),
             None if parts.has(FigurePart::Slots) && cell.offsets.start == replica.leo => "cl-empty",
             None => "cl-empty cl-blank",
@@ -76,7 +78,11 @@ fn cell_label(text: &Text, replica: &Replica, cell: &Cell, parts: Parts) -> Cell
 
 /// The record state to draw, or `None` for an empty cell. A figure that hides the HW must not show
 /// which records are committed, so it draws committed and uncommitted records as `Stored`.
-fn displayed_record_state(replica: &Replica, cell: &Cell, parts: Parts) -> Option<RecordMark> {
+pub(super) fn displayed_record_state(
+    replica: &Replica,
+    cell: &Cell,
+    parts: Parts,
+) -> Option<RecordMark> {
     use RecordMark::*;
     let hides_hw = !parts.has(FigurePart::Hw) || replica.is_hw_masked(parts);
     match cell.mark? {

@@ -14,6 +14,7 @@ use super::{Label, MASKED, Tone};
 use crate::cluster::ClusterSnapshot;
 use crate::part::{Mask, Parts};
 
+pub use broker::reported_leo_label;
 pub use clients::send_labels;
 pub use controller::zone_voter_labels;
 

@@ -49,10 +49,17 @@ pub(super) fn broker_row(broker: &Broker, events: &[Event], lost: &PerRecord<boo
     }
 
     let spans = marks.spans(lost);
-    let truncated = truncated_losses(broker.id, events, lost);
+    let LossHistory {
+        appended,
+        truncated,
+    } = LossHistory::new(broker.id, events, lost);
+    let lacked = lost.ranges(|record| marks.get(record).is_none());
+    let is_erased = |record: &u64| appended.get(*record) && !truncated.get(*record);
     RecordRow {
         joins: joins(broker, &spans, lost, &truncated),
         truncated: truncated.0.iter().filter(|it| **it).count() as u64,
+        erased: lacked.iter().cloned().flatten().filter(is_erased).count() as u64,
+        lacked,
         spans,
         extra_marks: extra_marks.spans(lost),
         hw_column: (highest_below_hw < lowest_above_hw).then_some(highest_below_hw),
@@ -98,30 +105,44 @@ fn joins(
     joins
 }
 
-/// The `lost` records that the broker has truncated. Losing a disk is no truncation.
-fn truncated_losses(id: BrokerId, events: &[Event], lost: &PerRecord<bool>) -> PerRecord<bool> {
-    let mut truncated = PerRecord::new(lost.count());
-    // Most frames have no loss, and need no pass over the events.
-    if !lost.0.contains(&true) {
-        return truncated;
-    }
+/// What a broker has done with the lost records.
+struct LossHistory {
+    appended: PerRecord<bool>,
+    /// Losing a disk is no truncation.
+    truncated: PerRecord<bool>,
+}
 
-    let mut log: Vec<(u64, Offset)> = Vec::new();
-    for event in events {
-        match event.kind {
-            EventKind::Appended { broker, batch, .. } if broker == id => {
-                log.truncate(log.partition_point(|(_, offset)| *offset < batch.base));
-                log.extend(entries(&batch));
-            }
-            EventKind::Truncated {
-                broker, from, to, ..
-            } if broker == id && event.cause.rule != Rule::LogDeleted => {
-                for (record, _) in log.iter().filter(|(_, at)| (to..from).contains(at)) {
-                    truncated.set(*record, lost.get(*record));
-                }
-            }
-            _ => {}
+impl LossHistory {
+    fn new(id: BrokerId, events: &[Event], lost: &PerRecord<bool>) -> LossHistory {
+        let mut history = LossHistory {
+            appended: PerRecord::new(lost.count()),
+            truncated: PerRecord::new(lost.count()),
+        };
+        // Most frames have no loss, and need no pass over the events.
+        if !lost.0.contains(&true) {
+            return history;
         }
+
+        let mut log: Vec<(u64, Offset)> = Vec::new();
+        for event in events {
+            match event.kind {
+                EventKind::Appended { broker, batch, .. } if broker == id => {
+                    log.truncate(log.partition_point(|(_, offset)| *offset < batch.base));
+                    for (record, offset) in entries(&batch) {
+                        log.push((record, offset));
+                        history.appended.set(record, lost.get(record));
+                    }
+                }
+                EventKind::Truncated {
+                    broker, from, to, ..
+                } if broker == id && event.cause.rule != Rule::LogDeleted => {
+                    for (record, _) in log.iter().filter(|(_, at)| (to..from).contains(at)) {
+                        history.truncated.set(*record, lost.get(*record));
+                    }
+                }
+                _ => {}
+            }
+        }
+        history
     }
-    truncated
 }

@@ -63,8 +63,22 @@ impl Shapes {
             Reordered => polygon(path, &[(x - r, y - r), (x + r, y), (x - r, y + r)]),
             Unconfirmed | HwLine => rectangle(path, Slot { width: 2.0, ..slot }),
             JoinLine => rectangle(path, slot.with_height(1.0)),
-            BelowHw | AboveHw | Offline | LostInLog => self.add_band(mark, slot),
+            BelowHw | AboveHw | Offline | LostInLog | Lacked => self.add_band(mark, slot),
         }
+    }
+
+    /// Adds the bar of one record, with the round corners of the stage.
+    pub fn add_rounded(&mut self, mark: RowMark, slot: Slot) {
+        let r = (slot.width / 3.0).min(3.0);
+        let width = slot.width - 2.0 * r;
+        let height = slot.height - 2.0 * r;
+        let left = slot.x - width / 2.0;
+        let top = slot.y - slot.height / 2.0;
+        let _ = write!(
+            self.path(mark),
+            "M{left:.1} {top:.1}h{width:.1}q{r:.1} 0 {r:.1} {r:.1}v{height:.1}q0 {r:.1} -{r:.1} {r:.1}\
+             h-{width:.1}q-{r:.1} 0 -{r:.1} -{r:.1}v-{height:.1}q0 -{r:.1} {r:.1} -{r:.1}z"
+        );
     }
 
     /// Adds one shape for records that are too narrow for a mark each.
@@ -83,7 +97,7 @@ impl Shapes {
             Acked | Waiting | Read | Unreadable => rectangle(path, slot.with_height(5.0)),
             Unconfirmed => rectangle(path, slot.with_height(2.0)),
             Failed | Unknown | Unread | BelowHw | AboveHw | Offline | Duplicated | Reordered
-            | HwLine | JoinLine => rectangle(path, slot),
+            | HwLine | JoinLine | Lacked => rectangle(path, slot),
         }
     }
 
@@ -146,6 +160,7 @@ impl RowMark {
             RowMark::LostInLog => "rec-lost",
             RowMark::HwLine => "rec-hw",
             RowMark::JoinLine => "rec-join",
+            RowMark::Lacked => "rec-lacked",
         }
     }
 }

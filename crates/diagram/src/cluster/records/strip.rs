@@ -16,22 +16,45 @@ use crate::svg::escape;
 
 /// In narrower columns, marks merge into bands.
 const MIN_COLUMN_FOR_MARKS: f64 = 4.0;
-const MAX_COLUMN: f64 = 14.0;
 /// The least width of a band of lost, duplicated or reordered records.
 const MIN_HARM_WIDTH: f64 = 3.0;
 /// Leaves room for a HW line at either end.
 const MARGIN: f64 = 2.0;
 
 const CLIENT_HEIGHT: u32 = 12;
-const BROKER_HEIGHT: u32 = 24;
 const AXIS_HEIGHT: u32 = 14;
 const DOT_HEIGHT: f64 = 8.0;
-const BAR_HEIGHT: f64 = 14.0;
 const EXTRA_MARK_HEIGHT: f64 = 5.0;
 const MIN_TICK_DISTANCE: f64 = 64.0;
 const FONT: Font = Font {
     size: 11,
     bold: false,
+};
+
+/// The sizes that differ between a card and the stage.
+struct Sizes {
+    max_column: f64,
+    /// The part of its column that a mark fills.
+    fill: f64,
+    broker_height: u32,
+    bar_height: f64,
+    hw_height: f64,
+}
+
+const CARD: Sizes = Sizes {
+    max_column: 14.0,
+    fill: 0.7,
+    broker_height: 24,
+    bar_height: 14.0,
+    hw_height: 20.0,
+};
+/// The style sheet stretches a broker's strip to the height of its card, so it has no words.
+const STAGE: Sizes = Sizes {
+    max_column: 27.0,
+    fill: 0.8,
+    broker_height: 44,
+    bar_height: 34.0,
+    hw_height: 44.0,
 };
 
 /// The drawing of one row at a given width.
@@ -42,6 +65,7 @@ pub struct RowStrip<'a> {
     row: &'a RecordRow,
     node: Node,
     parts: Parts,
+    sizes: &'static Sizes,
     width: f64,
     column_width: f64,
 }
@@ -59,6 +83,7 @@ impl<'a> RowStrip<'a> {
         let columns = rows.context.columns.max(rows.sent).max(1);
         let width = f64::from(width);
         let room = (width - 2.0 * MARGIN).max(1.0);
+        let sizes = if snapshot.is_stage { &STAGE } else { &CARD };
 
         Some(RowStrip {
             text,
@@ -67,8 +92,9 @@ impl<'a> RowStrip<'a> {
             row: rows.row(node)?,
             node,
             parts,
+            sizes,
             width,
-            column_width: (room / columns as f64).min(MAX_COLUMN),
+            column_width: (room / columns as f64).min(sizes.max_column),
         })
     }
 
@@ -99,6 +125,10 @@ impl<'a> RowStrip<'a> {
 
     pub fn markup(&self) -> String {
         let mut out = self.shapes().markup();
+        if self.snapshot.is_stage {
+            return out;
+        }
+
         for (join, label) in self.join_labels().unwrap_or_default() {
             let Slot { x, y, .. } = self.slot(&join.records);
             write_text(
@@ -146,12 +176,25 @@ impl<'a> RowStrip<'a> {
             self.add_marks(&mut shapes, span.mark, &span.records, slot, true);
         }
         for join in &self.row.joins {
-            shapes.add(RowMark::JoinLine, self.slot(&join.records));
+            if !(self.snapshot.is_stage && join.is_all_lost()) {
+                shapes.add(RowMark::JoinLine, self.slot(&join.records));
+            }
+        }
+        if self.snapshot.is_stage {
+            for records in &self.row.lacked {
+                self.add_marks(
+                    &mut shapes,
+                    RowMark::Lacked,
+                    records,
+                    self.slot(records),
+                    true,
+                );
+            }
         }
 
         if shows_hw && let Some(column) = self.row.hw_column {
             let slot = Slot {
-                height: BAR_HEIGHT + 6.0,
+                height: self.sizes.hw_height,
                 ..self.slot(&(column + 1..column + 1))
             };
             shapes.add(RowMark::HwLine, slot);
@@ -173,10 +216,18 @@ impl<'a> RowStrip<'a> {
             return shapes.add_band(mark, Slot { width, ..slot });
         }
 
-        let width = (self.column_width * 0.7).max(MIN_HARM_WIDTH);
+        let width = (self.column_width * self.sizes.fill).max(MIN_HARM_WIDTH);
+        let is_rounded = self.snapshot.is_stage
+            && self.is_broker()
+            && !matches!(mark, RowMark::Duplicated | RowMark::Reordered);
         for record in records.clone() {
             let x = self.centre_of(record);
-            shapes.add(mark, Slot { x, width, ..slot });
+            let slot = Slot { x, width, ..slot };
+            if is_rounded {
+                shapes.add_rounded(mark, slot);
+            } else {
+                shapes.add(mark, slot);
+            }
         }
     }
 
@@ -256,8 +307,11 @@ impl<'a> RowStrip<'a> {
         let _ = write!(out, r#"<path class="rec-axis" d="{ticks}"/>"#);
     }
 
-    /// The lowest row names the columns.
+    /// The lowest row names the columns, except on the stage.
     fn has_axis(&self) -> bool {
+        if self.snapshot.is_stage {
+            return false;
+        }
         let mut nodes = self.snapshot.rows(self.parts).into_iter();
         nodes.rfind(|node| self.rows.row(*node).is_some()) == Some(self.node)
     }
@@ -268,7 +322,7 @@ impl<'a> RowStrip<'a> {
 
     fn marks_height(&self) -> u32 {
         if self.is_broker() {
-            BROKER_HEIGHT
+            self.sizes.broker_height
         } else {
             CLIENT_HEIGHT
         }
@@ -286,7 +340,7 @@ impl<'a> RowStrip<'a> {
             y: f64::from(self.marks_height()) / 2.0,
             width: right - left,
             height: if self.is_broker() {
-                BAR_HEIGHT
+                self.sizes.bar_height
             } else {
                 DOT_HEIGHT
             },

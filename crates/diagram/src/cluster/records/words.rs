@@ -22,7 +22,10 @@ pub struct Count {
 /// Counts a client's records, or a broker's duplicated and reordered ones.
 pub fn counts(text: &Text, snapshot: &ClusterSnapshot, node: Node, parts: Parts) -> Vec<Count> {
     use RowMark::*;
-    let Some((rows, row)) = row_of(snapshot, node) else {
+    let Some(rows) = snapshot.record_facts() else {
+        return Vec::new();
+    };
+    let Some(row) = rows.row(node) else {
         return Vec::new();
     };
 

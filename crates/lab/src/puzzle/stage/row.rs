@@ -3,7 +3,7 @@
 use highwater_core::kafka::ids::{BrokerId, Millis};
 use highwater_core::kafka::message::Node;
 use highwater_core::sim::RecordVerdict;
-use highwater_diagram::cluster::records::{RecordRow, RowMark, words};
+use highwater_diagram::cluster::records::{LossPart, RecordRow, RowMark, words};
 use highwater_diagram::cluster::{ClusterSnapshot, labels};
 use highwater_diagram::part::{FigurePart, Parts};
 use highwater_i18n::{Text, say};
@@ -68,14 +68,14 @@ impl Row {
             .take(rows.context.columns as usize);
         let records = columns.filter(|record| is_written(record, now));
 
-        let (role, cells, label) = if let Node::Broker(id) = node {
-            let cells: Vec<_> = records.map(|it| log_cell(run, row, it, now)).collect();
-            let label = broker_label(text, row, &cells);
-            (Some(Role::of(run.index().at(now), id)), cells, label)
+        let (role, cells) = if let Node::Broker(id) = node {
+            let cells: Vec<_> = records.map(|it| log_cell(row, it, now)).collect();
+            (Some(Role::of(run.index().at(now), id)), cells)
         } else {
             let cells = records.filter_map(|it| producer_cell(row, it)).collect();
-            (None, cells, producer_label(text, row))
+            (None, cells)
         };
+        let label = label(text, row, rows.loss_part(node), &cells);
 
         let without_offsets = Parts::ALL.without([FigurePart::Hw, FigurePart::Leo]);
         Some(Row {
@@ -127,53 +127,33 @@ fn producer_cell(row: &RecordRow, record: &RecordVerdict) -> Option<Cell> {
     }))
 }
 
-fn log_cell(run: &RunResult, row: &RecordRow, record: &RecordVerdict, now: Millis) -> Cell {
-    let loss = run.summary.losses.event_of(record.record);
-    let is_lost = loss
-        .and_then(|id| run.event(id))
-        .is_some_and(|it| it.at <= now);
+fn log_cell(row: &RecordRow, record: &RecordVerdict, now: Millis) -> Cell {
     let is_committed = record.committed.is_some_and(|since| since.at <= now);
 
     match row.span_of(record.record) {
-        Some(_) if is_lost => Cell::Has(RowMark::LostInLog),
+        Some(span) if span.is_lost => Cell::Has(RowMark::LostInLog),
         Some(span) if span.mark == RowMark::Offline => Cell::Has(RowMark::Offline),
         Some(_) if is_committed => Cell::Has(RowMark::BelowHw),
         Some(_) => Cell::Has(RowMark::AboveHw),
-        None if is_lost => Cell::LacksLost,
+        None if row.lacks_lost(record.record) => Cell::LacksLost,
         None => Cell::Missed,
     }
 }
 
-fn producer_label(text: &Text, row: &RecordRow) -> Option<Label> {
-    let lost = row.lost_count();
-    let words = match (lost, row.count(RowMark::Waiting)) {
-        (0, 0) => return None,
-        (0, n) => say!(text, RowWaiting, n),
-        (n, _) if row.count(RowMark::Acked) == 0 => say!(text, FrontSentLost, n),
-        (n, _) => say!(text, FrontAckedLost, n),
+fn label(text: &Text, row: &RecordRow, loss: Option<LossPart>, cells: &[Cell]) -> Option<Label> {
+    let missed = cells.iter().filter(|cell| **cell == Cell::Missed).count();
+    let waiting = row.count(RowMark::Waiting);
+
+    let words = match loss {
+        // This stage has room for the reason.
+        Some(LossPart::Dropped) => say!(text, FrontDropped),
+        Some(part) => part.words(text),
+        None if missed > 0 => say!(text, FrontMissed, n = missed),
+        None if waiting > 0 => say!(text, RowWaiting, n = waiting),
+        None => return None,
     };
     Some(Label {
         text: words,
-        is_about_loss: lost > 0,
-    })
-}
-
-fn broker_label(text: &Text, row: &RecordRow, cells: &[Cell]) -> Option<Label> {
-    let count = |wanted: Cell| cells.iter().filter(|cell| **cell == wanted).count() as u64;
-    let missed = count(Cell::Missed);
-    let lacked = count(Cell::LacksLost);
-    let holds_lost = row.lost_count() > 0;
-
-    let words = match (row.truncated, lacked.saturating_sub(row.truncated)) {
-        _ if holds_lost => say!(text, FrontHasThem),
-        (0, 0) if missed == 0 => return None,
-        (0, 0) => say!(text, FrontMissed, n = missed),
-        (0, _) => say!(text, FrontNeverGot),
-        (_, 0) => say!(text, FrontDropped),
-        (n, more) => say!(text, FrontDroppedSome, n, more),
-    };
-    Some(Label {
-        text: words,
-        is_about_loss: holds_lost || lacked > 0,
+        is_about_loss: loss.is_some(),
     })
 }

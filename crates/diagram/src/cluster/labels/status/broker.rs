@@ -101,7 +101,7 @@ pub(super) fn broker_status_labels(
         }
     }
 
-    if !has_row {
+    if !has_row && !snapshot.is_stage {
         labels.extend(reported_leo_label(text, snapshot, replica, parts));
     }
     labels
@@ -170,7 +170,7 @@ fn state_labels(
 
 /// "leader sees LEO 2", for a paused or slow follower whose log is longer than it last reported. The leader
 /// computes the HW from the reported LEO, so the label explains why the HW does not advance.
-fn reported_leo_label(
+pub fn reported_leo_label(
     text: &Text,
     snapshot: &ClusterSnapshot,
     replica: &Replica,

@@ -41,14 +41,26 @@ pub fn send_labels(
     if snapshot.has_earlier_sends {
         labels.push(Tone::Quiet.label("…"));
     }
-    let can_merge = |a: &Sent, b: &Sent| continues_in_same_state(a, b) && detail(a) == detail(b);
+    let is_lost = |sent: &Sent| {
+        let Records { first, count, .. } = sent.records;
+        let facts = snapshot.record_facts().zip(first);
+        facts.is_some_and(|(facts, first)| facts.are_lost(first..first + count))
+    };
+    let can_merge = |a: &Sent, b: &Sent| {
+        continues_in_same_state(a, b) && detail(a) == detail(b) && is_lost(a) == is_lost(b)
+    };
     for group in snapshot.sends.chunk_by(can_merge) {
         let count = group.iter().map(|sent| sent.records.count).sum();
-        let records = Records {
+        let range = Records {
             count,
             ..group[0].records
         };
-        let mut label = send_label(text, records, group[0].state);
+        // The row's label on the stage says what became of lost records.
+        let mut label = if is_lost(&group[0]) {
+            Tone::Bad.label(format!("✕ {}", records(text, &[range])))
+        } else {
+            send_label(text, range, group[0].state)
+        };
         if let Some(detail) = detail(&group[0]) {
             let state = label.text.trim_end_matches('…').to_owned();
             label.text = say!(text, TimelineDetail, a = state, b = detail);
