@@ -11,6 +11,7 @@ mod icon;
 mod log;
 mod network;
 mod record_row;
+mod stage;
 mod timer;
 mod tree;
 mod zone;
@@ -32,9 +33,10 @@ pub use self::board::Board;
 use self::card::Card;
 pub use self::extras::ClusterExtras;
 use self::network::{HeldMessages, Network};
+use self::stage::StageLine;
 use self::tree::ClusterTree;
 use self::zone::ZoneBox;
-use super::legend::Legend;
+use super::legend::{Legend, legend_list};
 use crate::i18n::use_text;
 use crate::store::use_lab;
 
@@ -54,7 +56,7 @@ pub struct ClusterOverrides {
 }
 
 /// The producer, the brokers' logs, the consumer and the controller. During a comparison it shows A
-/// beside B.
+/// beside B, except as a stage.
 #[component]
 pub fn ClusterView(
     /// The buttons that the nodes show, such as Crash and Send. None by default.
@@ -69,6 +71,12 @@ pub fn ClusterView(
     /// The marks that the page adds.
     #[prop(optional)]
     extras: Option<Arc<dyn ClusterExtras>>,
+    /// Draws one run with a line for each node, and fills the height of its parent.
+    #[prop(optional)]
+    is_stage: bool,
+    /// Whether the stage shows run B of a comparison.
+    #[prop(optional)]
+    is_b: bool,
 ) -> impl IntoView {
     let lab = use_lab();
     let text = use_text();
@@ -89,11 +97,21 @@ pub fn ClusterView(
                 now
             }
         });
-        let context = lab.select(move |it| it.row_context(&lab.result(is_b), parts.get()));
+        let context = lab.select(move |it| {
+            if is_stage {
+                Some(it.stage_context(&lab.result(is_b), parts.get()))
+            } else {
+                it.row_context(&lab.result(is_b), parts.get())
+            }
+        });
         let snapshot = Memo::new(move |_| {
             let result = lab.result(is_b);
             let is_half_width = is_comparing.get() || parts.get().tree;
             let mut snapshot = match context.get() {
+                Some(context) if is_stage => {
+                    let cells = (!has_record_rows.get()).then(|| result.log_cells(is_half_width));
+                    result.stage_snapshot(instant.get(), &context, cells)
+                }
                 Some(context) => result.record_snapshot(instant.get(), &context),
                 None => result.cluster_snapshot(instant.get(), is_half_width),
             };
@@ -110,6 +128,7 @@ pub fn ClusterView(
 
         Board {
             is_b,
+            is_stage,
             snapshot,
             rows,
             wires: Memo::new(move |_| wires(&snapshot.read().links, &rows.read())),
@@ -120,8 +139,9 @@ pub fn ClusterView(
             extras,
         }
     };
-    let a = board(false, hw_guess);
-    let b = board(true, None);
+    let first = board(is_b, hw_guess);
+    let second = board(true, None);
+    let has_second = move || is_comparing.get() && !is_stage;
 
     // During playback, legend entries are added but never removed, so that the legend does not
     // flicker.
@@ -131,34 +151,59 @@ pub fn ClusterView(
         } else {
             Vec::new()
         };
-        let boards = std::iter::once(a).chain(is_comparing.get().then_some(b));
+        let boards = std::iter::once(first).chain(has_second().then_some(second));
         let legend = |board: Board| {
-            let own = labels::legend_entries(text, &board.snapshot.read(), parts.get());
+            let own = if is_stage {
+                labels::stage::key_entries(text, &board.snapshot.read(), parts.get())
+            } else {
+                labels::legend_entries(text, &board.snapshot.read(), parts.get())
+            };
             own.into_iter()
                 .chain(board.extra(|extras| extras.legend_entry(board)).flatten())
         };
         LegendEntry::merge(kept.into_iter().chain(boards.flat_map(legend)))
     });
 
+    // The stage's key is its own, because a shared legend would make it grow with the other views.
+    let legend = move || {
+        if is_stage {
+            view! { <div class="cl-key">{move || legend_list(text, entries.get())}</div> }
+                .into_any()
+        } else {
+            view! { <Legend entries /> }.into_any()
+        }
+    };
+
     view! {
         <div
             class="cluster-view"
             class:cl-playing=lab.playing
-            class:rec-rows=has_record_rows
+            class:rec-rows=move || has_record_rows.get() && !is_stage
+            class:cl-stage=is_stage
+            class:cl-stage-rows=move || is_stage && has_record_rows.get()
+            class:cl-stage-compared=move || is_stage && is_comparing.get()
             role="group"
             aria-label=say!(text, ClusterName)
         >
             <div class="cl-boards">
                 <Show
                     when=move || !parts.get().tree
-                    fallback=move || view! { <ClusterTree board=a /> }
+                    fallback=move || view! { <ClusterTree board=first /> }
                 >
-                    <Nodes board=a />
+                    <Nodes board=first />
                 </Show>
-                <Show when=move || is_comparing.get()><Nodes board=b /></Show>
+                <Show when=has_second><Nodes board=second /></Show>
             </div>
-            <Show when=move || parts.get().has(FigurePart::Legend)><Legend entries /></Show>
+            <Show when=move || parts.get().has(FigurePart::Legend)>{legend}</Show>
         </div>
+    }
+}
+
+fn node_view(board: Board, node: Node) -> AnyView {
+    if board.is_stage {
+        view! { <StageLine board node /> }.into_any()
+    } else {
+        view! { <Card board node /> }.into_any()
     }
 }
 
@@ -185,8 +230,17 @@ fn Nodes(board: Board) -> impl IntoView {
     };
 
     let row = move |row| match row {
-        Row::Node(node) => view! { <Card board node /> }.into_any(),
+        Row::Node(node) => node_view(board, node),
         Row::Zone(index) => view! { <ZoneBox board index /> }.into_any(),
+    };
+    // On the stage, the brokers share the spare height.
+    let heights = move || {
+        let height = |row: &Row| match row {
+            Row::Node(Node::Broker(_)) => " 1fr",
+            _ => " auto",
+        };
+        let heights: String = board.rows.read().iter().map(height).collect();
+        format!("grid-template-rows:{heights}")
     };
     let shows_network = move || board.parts.get().has(FigurePart::Messages);
 
@@ -196,8 +250,12 @@ fn Nodes(board: Board) -> impl IntoView {
             role="group"
             aria-label=move || lab.run_b.read().is_some().then_some(letter)
         >
-            {heading}
-            <div class="cl-grid" class:cl-wired=move || keeps_gutter || shows_network()>
+            {(!board.is_stage).then_some(heading)}
+            <div
+                class="cl-grid"
+                class:cl-wired=move || keeps_gutter || shows_network()
+                style=move || board.is_stage.then(heights)
+            >
                 <For each=move || board.rows_in_zone(None) key=|row| *row children=row />
                 <HeldMessages board />
                 {board.extra(|extras| extras.row(board))}

@@ -2,7 +2,7 @@
 
 use highwater_diagram::cluster::records::{RowMark, draw_sample};
 use highwater_diagram::marks::{LegendEntry, LegendSample};
-use highwater_i18n::say;
+use highwater_i18n::{Text, say};
 use leptos::prelude::*;
 
 use super::term::Term;
@@ -36,11 +36,14 @@ pub fn Legend(
         LegendEntry::merge(all.iter().filter_map(|view| view.try_get()).flatten())
     });
 
-    move || {
-        let items: Vec<_> = shown.get().into_iter().map(entry_view).collect();
-        (!items.is_empty())
-            .then(|| view! { <ul class="legend" aria-label=say!(text, MarkLegend)>{items}</ul> })
-    }
+    move || legend_list(text, shown.get())
+}
+
+/// Renders `entries`, or nothing if there are none.
+pub fn legend_list(text: &Text, entries: Vec<LegendEntry>) -> impl IntoView + use<> {
+    let items: Vec<_> = entries.into_iter().map(entry_view).collect();
+    let name = say!(text, MarkLegend);
+    (!items.is_empty()).then(|| view! { <ul class="legend" aria-label=name>{items}</ul> })
 }
 
 fn entry_view(entry: LegendEntry) -> impl IntoView {

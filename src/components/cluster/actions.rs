@@ -5,11 +5,11 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use highwater_core::kafka::message::Node;
 use highwater_i18n::say;
 use highwater_lab::controls::{Control, ControlSet};
-use highwater_lab::session::Command;
+use highwater_lab::session::{Command, Session};
 use leptos::prelude::*;
 use leptos::{ev, html};
 
-use super::ClusterOverrides;
+use super::{Board, ClusterOverrides};
 use crate::browser::{click, focus, popover};
 use crate::i18n::use_text;
 use crate::store::use_lab;
@@ -19,11 +19,24 @@ const MENU_WIDTH: f64 = 290.0;
 /// The action buttons, such as Crash, and the "⋯" menu of the node or zone called `name`.
 #[component]
 pub fn ActionBar(
+    board: Board,
     controls: Memo<ControlSet>,
     #[prop(into)] name: Signal<String>,
     #[prop(optional)] node: Option<Node>,
 ) -> impl IntoView {
     let lab = use_lab();
+    let is_producer = node == Some(Node::Producer);
+
+    // Half a stage has no room for buttons, and steady traffic needs no Send.
+    let is_halved = Memo::new(move |_| board.is_stage && lab.run_b.read().is_some());
+    let is_sending = lab.select(move |it| board.is_stage && is_producer && Session::is_sending(it));
+    let controls = Memo::new(move |_| {
+        let mut controls = controls.get();
+        if is_halved.get() || is_sending.get() {
+            controls.move_buttons_to_menu();
+        }
+        controls
+    });
 
     // Buttons are keyed by position from the right, so that the Crash button keeps the focus when
     // it turns into Restart.
@@ -32,13 +45,13 @@ pub fn ActionBar(
         let act = move |event| {
             // A second Send is another record, but a second Crash would be a Restart.
             if let Some(control) = control()
-                && (node == Some(Node::Producer) || !click::is_second(&event))
+                && (is_producer || !click::is_second(&event))
             {
                 lab.dispatch(control.command);
             }
         };
         view! {
-            <button type="button" class="btn" class:main=node == Some(Node::Producer) on:click=act>
+            <button type="button" class="btn" class:main=is_producer && !board.is_stage on:click=act>
                 {move || control().map(|control| control.label)}
             </button>
         }
@@ -52,17 +65,32 @@ pub fn ActionBar(
     let page_buttons = use_context::<ClusterOverrides>()
         .unwrap_or_default()
         .buttons;
+    let page_button = page_buttons
+        .into_iter()
+        .find(|(owner, _)| Some(*owner) == node);
+    let page_button = StoredValue::new(page_button.map(|(_, button)| button));
+    let page_button_if =
+        move |is_here: bool| Some(page_button.get_value().filter(|_| is_here)?.run());
+
+    // On the stage, the page's button follows Send, so that it stays in place when Send goes.
     view! {
         <div class="cl-actions" tabindex="-1">
-            {page_buttons.iter().find(|(owner, _)| Some(*owner) == node).map(|(_, buttons)| buttons.run())}
+            {page_button_if(!board.is_stage)}
             <For each=slots key=|slot| *slot children=button />
-            <Show when=move || !controls.read().menu.is_empty()><ActionMenu controls name /></Show>
+            {move || page_button_if(board.is_stage && !is_halved.get())}
+            <Show when=move || !controls.read().menu.is_empty()>
+                <ActionMenu controls name first_item=move || page_button_if(is_halved.get()) />
+            </Show>
         </div>
     }
 }
 
 #[component]
-fn ActionMenu(controls: Memo<ControlSet>, name: Signal<String>) -> impl IntoView {
+fn ActionMenu(
+    controls: Memo<ControlSet>,
+    name: Signal<String>,
+    #[prop(into)] first_item: ViewFn,
+) -> impl IntoView {
     static NEXT_ID: AtomicUsize = AtomicUsize::new(0);
     let lab = use_lab();
     let text = use_text();
@@ -138,6 +166,7 @@ fn ActionMenu(controls: Memo<ControlSet>, name: Signal<String>) -> impl IntoView
                 {move || {
                     is_open.get().then(|| view! {
                         <p>{name}</p>
+                        {first_item.run()}
                         {controls.get_untracked().menu.into_iter().map(item).collect_view()}
                     })
                 }}

@@ -15,6 +15,8 @@ use super::ClusterExtras;
 pub struct Board {
     /// Whether the board shows run B of a comparison.
     pub is_b: bool,
+    /// Whether each node is a line of the stage, instead of a card.
+    pub is_stage: bool,
     pub snapshot: Memo<ClusterSnapshot>,
     pub rows: Memo<Vec<Row>>,
     pub wires: Memo<Vec<Wire>>,

@@ -72,12 +72,6 @@ pub fn Card(board: Board, node: Node) -> impl IntoView {
         let tall = if has_status_line() { " cl-tall" } else { "" };
         format!("{state}{log}{tall}")
     });
-    let kind = match node {
-        Node::Producer => "producer",
-        Node::Broker(_) => "broker",
-        Node::Consumer => "consumer",
-        Node::Controller => "controller",
-    };
     let is_subject = move || board.extra(|extras| extras.is_subject(board, node)) == Some(true);
 
     let cells_and_status = move || {
@@ -98,7 +92,7 @@ pub fn Card(board: Board, node: Node) -> impl IntoView {
     };
 
     view! {
-        <div class=class data-node=kind data-subject=is_subject role="group" aria-label=name.clone()>
+        <div class=class data-node=node_kind(node) data-subject=is_subject role="group" aria-label=name.clone()>
             <div class="cl-head">
                 <b class=move || name_class.get() data-term=(node == Node::Controller).then_some("controller")>
                     <NodeIcon node />{name.clone()}
@@ -108,9 +102,19 @@ pub fn Card(board: Board, node: Node) -> impl IntoView {
             <Show when=move || has_record_row.get() fallback=cells_and_status>
                 <RecordRow board node status is_leader />
             </Show>
-            <ActionBar controls name=labels::name(text, node) node />
+            <ActionBar board controls name=labels::name(text, node) node />
             {board.extra(|extras| extras.card_footer(board, node))}
         </div>
+    }
+}
+
+/// The `data-node` of a node's element.
+pub fn node_kind(node: Node) -> &'static str {
+    match node {
+        Node::Producer => "producer",
+        Node::Broker(_) => "broker",
+        Node::Consumer => "consumer",
+        Node::Controller => "controller",
     }
 }
 

@@ -16,9 +16,9 @@ use crate::store::use_lab;
 
 const MAX_SLOTS_BESIDE_MARKS: usize = 8;
 
-/// Renders the HW, LSO and LEO lines and their labels. Each line reuses its element, so that CSS
+/// Renders the HW, LSO and LEO lines and their labels, unless the stage has those. Each line reuses its element, so that CSS
 /// can animate its move.
-fn offset_marks_view(marks: Vec<OffsetMark>, focusable: bool) -> impl IntoView {
+fn offset_marks_view(marks: Vec<OffsetMark>, focusable: bool, is_stage: bool) -> impl IntoView {
     let line = |term| {
         let column = marks.iter().find(|mark| mark.term == term)?.column?;
         let style = format!("--at:{column}");
@@ -36,7 +36,7 @@ fn offset_marks_view(marks: Vec<OffsetMark>, focusable: bool) -> impl IntoView {
             </span>
         }
     };
-    let labels = (!marks.is_empty()).then(|| {
+    let labels = (!marks.is_empty() && !is_stage).then(|| {
         view! {
             <div class="cl-marks" aria-hidden=(!focusable).then_some("true")>
                 {marks.iter().map(label).collect_view()}
@@ -133,7 +133,7 @@ pub fn ReplicaLog(board: Board, node: Node, is_leader: Memo<bool>) -> impl IntoV
                 >
                     {row}
                 </div>
-                {move || marks.get().map(|marks| offset_marks_view(marks, is_leader.get()))}
+                {move || marks.get().map(|marks| offset_marks_view(marks, is_leader.get(), board.is_stage))}
                 {move || bands.get().into_iter().map(bands_view).collect_view()}
             </div>
             {board.hw_guess.map(|on_guess| view! {

@@ -1,7 +1,7 @@
 //! Connections and the messages that travel along them.
 
 use highwater_core::kafka::message::Node;
-use highwater_diagram::cluster::{Flight, FlightState, Row, Wire, labels};
+use highwater_diagram::cluster::{Flight, FlightState, LinkState, Row, Wire, labels};
 use highwater_i18n::{arg, say};
 use leptos::prelude::*;
 
@@ -18,9 +18,11 @@ pub fn Network(board: Board) -> impl IntoView {
         let class = format!("cl-wire cl-link {}", labels::link_class(wire.link.state));
         let style = connection_style(wire.rows, Some(&wire));
         let flow = move || board.record_flow(wire.link.from);
+        let has_word = !board.is_stage || wire.link.state != LinkState::Open;
+        let word = has_word.then(|| view! { <span>{labels::link_label(text, &wire.link)}</span> });
         view! {
             <div class=class style=style data-flow=flow aria-hidden="true">
-                <span>{labels::link_label(text, &wire.link)}</span>
+                {word}
             </div>
         }
     };

@@ -44,6 +44,38 @@ pub fn RecordRow(
     status: Memo<Vec<Label>>,
     is_leader: Memo<bool>,
 ) -> impl IntoView {
+    let (strip, drawing) = strip_view(board, node);
+    view! {
+        <div class="rec-words">
+            <span class="rec-state">
+                <Badges labels=status focusable=true />
+                <TimeoutCountdown board node />
+            </span>
+            {move || drawing.read().counts.iter().map(count_view).collect_view()}
+            <Offsets board node is_leader />
+        </div>
+        {strip}
+    }
+}
+
+/// A mark for each of a node's records, without words.
+#[component]
+pub fn RecordStrip(board: Board, node: Node) -> impl IntoView {
+    strip_view(board, node).0
+}
+
+/// A broker's LSO, HW and LEO in words.
+#[component]
+pub fn Offsets(board: Board, node: Node, is_leader: Memo<bool>) -> impl IntoView {
+    move || {
+        let marks = board.replica(node, |it| labels::offset_marks(it, board.parts.get()))?;
+        let marks = marks.iter().map(|mark| offset_view(mark, is_leader.get()));
+        Some(view! { <span class="rec-offsets">{marks.collect_view()}</span> })
+    }
+}
+
+/// Returns the strip and its drawing, whose counts depend on the strip's width.
+fn strip_view(board: Board, node: Node) -> (impl IntoView, Memo<Drawing>) {
     let lab = use_lab();
     let text = use_text();
     let element = NodeRef::<Div>::new();
@@ -61,11 +93,6 @@ pub fn RecordRow(
             counts: strip.counts(),
         })
     });
-    let offsets = move || {
-        let marks = board.replica(node, |it| labels::offset_marks(it, board.parts.get()))?;
-        let marks = marks.iter().map(|mark| offset_view(mark, is_leader.get()));
-        Some(view! { <span class="rec-offsets">{marks.collect_view()}</span> })
-    };
 
     let point = move |event: PointerEvent| {
         event.stop_propagation();
@@ -93,15 +120,7 @@ pub fn RecordRow(
         })
     };
 
-    view! {
-        <div class="rec-words">
-            <span class="rec-state">
-                <Badges labels=status focusable=true />
-                <TimeoutCountdown board node />
-            </span>
-            {move || drawing.read().counts.iter().map(count_view).collect_view()}
-            {offsets}
-        </div>
+    let strip = view! {
         <div
             class="rec-strip"
             node_ref=element
@@ -120,7 +139,8 @@ pub fn RecordRow(
             </svg>
             {pointed_column}
         </div>
-    }
+    };
+    (strip, drawing)
 }
 
 #[derive(Default, PartialEq)]

@@ -5,7 +5,8 @@ use leptos::prelude::*;
 
 use super::actions::ActionBar;
 use super::board::Board;
-use super::card::{Badges, Card};
+use super::card::Badges;
+use super::node_view;
 use crate::i18n::use_text;
 
 /// Renders the zone at `index`: its dedicated controllers, the controls that fail or restore it,
@@ -32,7 +33,7 @@ pub fn ZoneBox(board: Board, index: usize) -> impl IntoView {
 
     let rows = Memo::new(move |_| board.rows_in_zone(Some(index)));
     let card = move |row| match row {
-        Row::Node(node) => Some(view! { <Card board node /> }),
+        Row::Node(node) => Some(node_view(board, node)),
         Row::Zone(_) => None,
     };
     let style = move || format!("grid-row:span {}", rows.read().len() + 1);
@@ -42,7 +43,7 @@ pub fn ZoneBox(board: Board, index: usize) -> impl IntoView {
             <div class="cl-zone-head">
                 <b>{name}</b>
                 <span><Badges labels=voters /></span>
-                <ActionBar controls name />
+                <ActionBar board controls name />
             </div>
             <For each=move || rows.get() key=|row| *row children=card />
         </div>
