@@ -5,7 +5,7 @@ use highwater_core::kafka::ids::{BrokerSet, Millis};
 use highwater_summary::answer::{Availability, Data, FrozenHw, Keepers, ReadsAtEnd};
 use highwater_summary::logs::LogDifference;
 pub use highwater_summary::{Answer, AnswerJson, Part, Severity, Timeout};
-use highwater_summary::{ClientDelay, DelayKind, SendFailure, Service, ServiceOutage};
+use highwater_summary::{ClientDelay, DelayKind, Finding, SendFailure, Service, ServiceOutage};
 
 use crate::arg::{Arg, broker_list, list, record_range};
 use crate::headline::{cause_clause, sentence};
@@ -180,6 +180,11 @@ pub fn explain_cause(text: &Text, answer: &Answer) -> String {
 /// The part of [`explain_cause`] that a page or a picture shows under the tiles: the worst problem's
 /// cause, in two sentences at most.
 pub fn short_cause(text: &Text, answer: &Answer) -> String {
+    text.sentences(main_sentences(text, answer, MAX_SHORT_SENTENCES))
+}
+
+/// Up to `count` sentences on the cause of the worst problem, in the order of [`explain_cause`].
+pub fn main_sentences(text: &Text, answer: &Answer, count: usize) -> Vec<String> {
     let mut sentences = Vec::new();
     for &index in &answer.main_reasons {
         let finding = &answer.reasons[index];
@@ -190,9 +195,16 @@ pub fn short_cause(text: &Text, answer: &Answer) -> String {
         sentences.extend(split_sentences(&words).map(|it| (index, it.trim_end().to_owned())));
     }
 
-    sentences.truncate(MAX_SHORT_SENTENCES);
+    // A list of faults explains nothing by itself, so it gives way to a sentence that does.
+    let explains = |index: usize| !matches!(answer.reasons[index], Finding::Faults(_));
+    let Some(first) = sentences.iter().position(|(index, _)| explains(*index)) else {
+        return Vec::new();
+    };
+    sentences.drain(first.min(count - 1)..first);
+
+    sentences.truncate(count);
     sentences.sort_by_cached_key(|(index, _)| *index);
-    text.sentences(sentences.into_iter().map(|(_, words)| words))
+    sentences.into_iter().map(|(_, words)| words).collect()
 }
 
 /// Splits a cause in any language. Each sentence keeps the space after it.

@@ -12,6 +12,7 @@ pub mod catalogue;
 mod chinese;
 pub mod describe;
 pub mod difference;
+pub mod flip;
 pub mod glossary;
 pub mod headline;
 pub mod impact;

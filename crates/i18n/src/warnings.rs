@@ -139,15 +139,31 @@ fn is_due_to_lab_default(
         && names::get(settings, name) == names::get(&settings.baseline(), name)
 }
 
+/// The settings that Kafka would reject.
+fn rejected_configs(
+    scenario: &Scenario,
+    client: Client,
+    is_named: IsNamed<'_>,
+) -> Vec<InvalidConfig> {
+    let mut configs = invalid_configs(scenario, client);
+    configs.retain(|config| !is_due_to_lab_default(config, &scenario.settings, is_named));
+    configs
+}
+
+/// Whether Kafka would reject the settings of `script`. [`script_warnings`] then says why.
+pub fn is_rejected(script: &Script) -> bool {
+    let client = script.client().unwrap_or(Client::Java);
+    !rejected_configs(script.scenario(), client, &|name| script.spells_out(name)).is_empty()
+}
+
 fn invalid_config_warnings(
     text: &Text,
     scenario: &Scenario,
     client: Client,
     is_named: IsNamed<'_>,
 ) -> Vec<String> {
-    let messages = invalid_configs(scenario, client)
+    let messages = rejected_configs(scenario, client, is_named)
         .into_iter()
-        .filter(|config| !is_due_to_lab_default(config, &scenario.settings, is_named))
         .map(|config| {
             let exception = config.exception;
             let setting = config.setting;

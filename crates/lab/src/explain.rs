@@ -1,5 +1,6 @@
-//! Explains the effect of a changed setting: whether acked records are lost, and the problem that
-//! it prevented or why the run's outcome stayed the same.
+//! The remark on a change of settings: whether acked records are lost, and the problem that it
+//! prevented or why the run's outcome stayed the same. A toggle that changes the result gets a
+//! [reply](crate::session::Session::flip_reply) instead.
 
 use std::mem::discriminant;
 

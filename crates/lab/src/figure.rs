@@ -6,7 +6,6 @@ pub mod fragment;
 pub(crate) mod html;
 pub mod published;
 mod scene_titles;
-mod short_answer;
 
 use highwater_core::kafka::ids::BrokerId;
 use highwater_diagram::part::{FigurePart, PartView, Parts};
@@ -15,7 +14,6 @@ use highwater_diagram::view::Panel;
 
 pub use self::entry::TableEntry;
 pub use self::scene_titles::SceneTitles;
-pub use self::short_answer::ShortAnswer;
 use crate::controls::Buttons;
 use crate::link::widget::{PredictionKind, QUESTIONS, control_name};
 use crate::toggle::Toggle;
@@ -24,7 +22,7 @@ use crate::toggle::Toggle;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum AnswerLength {
     Off,
-    /// A [`ShortAnswer`].
+    /// A [`ShortAnswer`](crate::short_answer::ShortAnswer).
     Short,
     /// The four tiles, their cause and the fixes.
     Full,

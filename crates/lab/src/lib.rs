@@ -18,5 +18,6 @@ pub mod recording;
 pub mod search;
 pub mod session;
 pub mod settings_form;
+pub mod short_answer;
 pub mod snippet;
 pub mod toggle;

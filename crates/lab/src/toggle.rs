@@ -64,6 +64,15 @@ impl Toggle {
         prevention::setting_label(text, self.name(), &self.value(settings))
     }
 
+    /// The same inside a sentence, such as "unclean election on".
+    pub fn describe_in_sentence(self, text: &Text, settings: &Settings) -> String {
+        let words = self.describe(text, settings);
+        match self {
+            Toggle::Unclean => words.to_ascii_lowercase(),
+            Toggle::Acks | Toggle::MinIsr | Toggle::Elr => words,
+        }
+    }
+
     /// Whether the scenario's Kafka release and controller read this setting.
     pub fn exists_in(self, settings: &Settings) -> bool {
         match self {

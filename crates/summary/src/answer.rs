@@ -139,6 +139,15 @@ impl Part {
     pub const ALL: [Part; 4] = [Part::Data, Part::Copies, Part::Writes, Part::Reads];
 }
 
+impl From<Service> for Part {
+    fn from(service: Service) -> Part {
+        match service {
+            Service::Writes => Part::Writes,
+            Service::Reads => Part::Reads,
+        }
+    }
+}
+
 /// Computes [`Answer::rejection`]. `outage` is the longest outage of writes.
 fn last_min_isr_rejection(facts: Facts<'_>, outage: &ServiceOutage) -> Option<KafkaError> {
     let is_below_min_isr = outage.causes.iter().any(|found| {
@@ -245,6 +254,11 @@ impl Answer {
         let weakest = WeakestAck::of(facts);
 
         let reasons = reason::choose_reasons(facts, record_problems.first(), &delays, weakest);
+        // An endless outage is worse than a duplicate, and so is the problem to explain first.
+        let is_endless = delays.writes.availability.endless || reads.endless;
+        let worst_harm = record_problems
+            .first()
+            .filter(|it| !is_endless || it.data.severity() == Severity::Loss);
         let mut answer = Answer {
             log_difference: LogDifference::in_isr(facts.final_cluster()),
             new_leader: new_leader(facts),
@@ -275,7 +289,7 @@ impl Answer {
             hit_limit: facts.run.cut_off,
             records_stay_hidden: reads.longest_wait.is_some_and(|wait| wait.end.is_none())
                 && facts.run.outlook().records == Recovery::NeedsRepair,
-            main_reasons: reason::main_reasons(&reasons, record_problems.first()),
+            main_reasons: reason::main_reasons(&reasons, worst_harm),
             reasons,
             full: Details::new(facts, &data, &record_problems, &delays),
             data,

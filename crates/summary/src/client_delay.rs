@@ -48,10 +48,15 @@ impl ClientDelay {
         matches!(self.kind, DelayKind::SlowAcks | DelayKind::LateRecords)
     }
 
+    /// Whether live play's time without service still goes on at `now`.
+    pub fn is_growing_at(self, now: Millis) -> bool {
+        !self.is_wait() && self.period.end == Some(now)
+    }
+
     /// The delay as live play shows it at `now`. One that still grows loses its fraction of a
     /// second, which would be too fast to read, and so is `None` in its first second.
     pub fn as_shown_at(mut self, now: Millis) -> Option<ClientDelay> {
-        if !self.is_wait() && self.period.end == Some(now) {
+        if self.is_growing_at(now) {
             self.period.end = Some(now.since(Millis(self.length().0 % 1_000)));
         }
         (self.length() > Millis(0)).then_some(self)

@@ -22,7 +22,7 @@ pub struct History {
     pub losses: Vec<LossCauses>,
     /// The duplicated records, by ascending number.
     pub duplicated: Vec<(EventId, u64)>,
-    pub copies: Vec<(EventId, Copies)>,
+    copies: Vec<(EventId, Copies)>,
     /// The number of records in each failed send, and whether its result is unknown.
     failed: Vec<(Millis, u64, bool)>,
     /// The periods in which a replaced leader took writes that are lost.
@@ -128,6 +128,12 @@ impl History {
         let reads = last(Service::Reads)
             .filter(|(reads, _)| writes.is_none_or(|(writes, _)| writes.end < Some(reads.start)));
         reads.or(writes).map_or(&[], |(_, causes)| causes)
+    }
+
+    /// The copies at the weakest ack that the producer received before `event`.
+    pub fn fewest_copies_before(&self, event: EventId) -> Option<Copies> {
+        let past = self.copies.iter().filter(|(received, _)| *received < event);
+        past.map(|(_, copies)| *copies).min_by_key(|it| it.fewest)
     }
 
     /// The number of records whose send has failed by `now`, and how many of those a broker may

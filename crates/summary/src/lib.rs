@@ -16,6 +16,7 @@
 //! | Which sentences explain the tiles? | [`Finding`] |
 //! | Which problem remains, and what prevents it? | [`prevention`] |
 //! | Is run B better or worse? | [`trial::AnswerDiff`] |
+//! | Why did a toggle change the result? | [`flip::Flip`] |
 //! | Which events matter, and where does a row of Story begin? | [`Prominence`], [`scenes`] |
 //! | What was true at an instant of live play? | [`History`] |
 
@@ -27,6 +28,7 @@ mod delay;
 mod exit;
 mod facts;
 mod finding;
+pub mod flip;
 mod history;
 mod hw_holds;
 mod in_sync;

@@ -32,6 +32,24 @@ impl Losses {
         }
     }
 
+    /// The number of records, named or not, that were lost before `event`.
+    pub fn count_before(&self, event: EventId) -> u64 {
+        let named = self.records.iter().filter(|it| it.0 < event).count() as u64;
+        let unnamed = self.unnamed.iter().filter(|it| it.0 < event);
+        unnamed.fold(named, |count, (_, loss)| match *loss {
+            UnnamedLoss::Offsets(from, to) => count.saturating_add(to.since(from)),
+            UnnamedLoss::Marker { .. } => count,
+        })
+    }
+
+    /// Whether the marker that was lost before `event` is a commit marker. `None` if none was lost.
+    pub fn marker_before(&self, event: EventId) -> Option<bool> {
+        self.unnamed.iter().find_map(|&(lost_in, loss)| match loss {
+            UnnamedLoss::Marker { commit } if lost_in < event => Some(commit),
+            _ => None,
+        })
+    }
+
     /// The event in which a record was lost, if it was.
     pub fn event_of(&self, record: u64) -> Option<EventId> {
         let found = self.records.binary_search_by_key(&record, |loss| loss.1);

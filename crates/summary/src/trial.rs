@@ -52,7 +52,7 @@ pub enum RelativeOutcome {
 
 impl RelativeOutcome {
     /// Compares two values, where greater is worse.
-    fn of<T: Ord>(before: T, after: T) -> RelativeOutcome {
+    pub(crate) fn of<T: Ord>(before: T, after: T) -> RelativeOutcome {
         match after.cmp(&before) {
             Ordering::Less => RelativeOutcome::Better,
             Ordering::Equal => RelativeOutcome::Same,

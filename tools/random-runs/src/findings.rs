@@ -7,6 +7,7 @@
 mod elections;
 mod failures;
 mod faults;
+pub mod flips;
 mod history;
 mod links;
 mod losses;

@@ -18,7 +18,8 @@ use highwater_summary::prevention::Prevention;
 use super::messages;
 use super::options::ExportOptions;
 use super::settings::start_warnings;
-use crate::figure::{AnswerLength, FigureSpec, SceneTitles, ShortAnswer};
+use crate::figure::{AnswerLength, FigureSpec, SceneTitles};
+use crate::short_answer::ShortAnswer;
 use crate::session::playback::Progress;
 use crate::session::{RunResult, Session, run_names, views};
 
@@ -91,11 +92,14 @@ impl<'a> Sections<'a> {
     }
 
     fn outcomes(&self) -> Figure {
-        let summaries = self
-            .session
-            .runs()
-            .map(|result| draw_outcome_summary(self.text, self.session, result, self.run_width));
-        self.arrange_runs(summaries.collect())
+        let Sections { session, text, .. } = *self;
+        // The reply about run B takes the place of both causes.
+        let reply = text.sentences(session.flip_reply(text));
+        let summaries = session.runs().map(|result| {
+            draw_outcome_summary(text, session, result, reply.is_empty(), self.run_width)
+        });
+        let reply = Figure::paragraph(TextStyle::LEAD_SENTENCE, &reply, self.width);
+        Figure::column(6, [self.arrange_runs(summaries.collect()), reply])
     }
 
     fn short_answer(&self, parts: Parts) -> Figure {
@@ -105,7 +109,8 @@ impl<'a> Sections<'a> {
             width,
             ..
         } = *self;
-        let ShortAnswer { results, cause } = ShortAnswer::new(text, session, parts);
+        let ShortAnswer { results, reason, .. } = ShortAnswer::for_figure(text, session, parts);
+        let cause = text.sentences(reason);
 
         let mut blocks = Vec::new();
         for (side, (words, severity)) in results.into_iter().enumerate() {
@@ -252,11 +257,11 @@ impl<'a> Sections<'a> {
 }
 
 /// Draws a run's result tiles, their cause, the settings that would prevent it, and any warnings.
-fn draw_outcome_summary(text: &Text, session: &Session, result: &RunResult, width: u32) -> Figure {
+fn draw_outcome_summary(text: &Text, session: &Session, result: &RunResult, has_cause: bool, width: u32) -> Figure {
     let parts = Part::ALL.map(|part| answer::format_part(text, result.answer(), part));
     let mut cause = answer::short_cause(text, result.answer());
-    if result.answer().reasons == [Finding::SendHint] {
-        // Omit the hint to send a record, because a picture has no controls.
+    // Omit the hint to send a record, because a picture has no controls.
+    if !has_cause || result.answer().reasons == [Finding::SendHint] {
         cause.clear();
     }
 

@@ -20,6 +20,8 @@ pub struct ComparedRun {
     pub result: Arc<RunResult>,
     /// The differences between the runs, in outcome and in timing.
     pub comparison: Comparison,
+    /// The toggle in which the runs differ, if they differ in nothing else.
+    pub(super) only_toggle: Option<Toggle>,
 }
 
 impl ComparedRun {
@@ -35,13 +37,28 @@ impl ComparedRun {
         cache: &mut RunCache,
     ) -> ComparedRun {
         let script = ComparedRun::script_with_overrides(&result.script, &overrides);
-        let other = cache.get_or_run(&script);
-        let comparison = compare((&result.run, &result.verdict), (&other.run, &other.verdict));
-        ComparedRun {
+        ComparedRun::new(result, cache.get_or_run(&script), overrides)
+    }
+
+    pub(super) fn new(
+        a: &RunResult,
+        b: Arc<RunResult>,
+        overrides: Arc<SettingsChange>,
+    ) -> ComparedRun {
+        let mut compared = ComparedRun {
             overrides,
-            result: other,
-            comparison,
+            comparison: compare((&a.run, &a.verdict), (&b.run, &b.verdict)),
+            result: b,
+            only_toggle: None,
+        };
+
+        let [own, other] = [&compared.result.run.scenario, &a.run.scenario];
+        if let [(name, ..)] = compared.changed_settings(&a.script)[..]
+            && (&own.start, &own.steps) == (&other.start, &other.steps)
+        {
+            compared.only_toggle = Toggle::from_name(name);
         }
+        compared
     }
 
     /// Lists the settings in which run B differs from run A, as `(name, A's value, B's value)`.

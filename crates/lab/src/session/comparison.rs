@@ -6,7 +6,7 @@ use highwater_core::kafka::event::{Event, EventKind};
 use highwater_core::kafka::settings::Settings;
 use highwater_core::scenario::{Script, names};
 use highwater_core::sim::Instant;
-use highwater_core::sim::compare::{Difference, Kind, Moment, Subject, compare};
+use highwater_core::sim::compare::{Difference, Kind, Moment, Subject};
 use highwater_core::sim::matrix::Toggles;
 use highwater_diagram::clock::Clock;
 use highwater_summary::trial::SettingsChange;
@@ -101,11 +101,8 @@ impl Session {
             .filter(|name| set.iter().any(|(other, _)| other == name))
             .chain([names::VOTERS]);
 
-        self.compared = Some(Arc::new(ComparedRun {
-            overrides: Arc::new(setting_values(&script, explicit.filter(differs))),
-            comparison: compare((&a.run, &a.verdict), (&b.run, &b.verdict)),
-            result: b,
-        }));
+        let overrides = Arc::new(setting_values(&script, explicit.filter(differs)));
+        self.compared = Some(Arc::new(ComparedRun::new(a, b, overrides)));
         self.rebuild_clock();
     }
 
@@ -191,7 +188,9 @@ impl Session {
         self.begin_edit();
         let before = self.compared().map_or(&self.result, |b| &b.result).clone();
         self.set_compared(Some(Arc::new(next)));
-        self.reply.remark = self.unchanged_run_b_remark(&before);
+        if self.flip_until(None).is_none() {
+            self.reply.remark = self.unchanged_run_b_remark(&before);
+        }
         if self.first_difference_instant().is_some() && !self.is_live() {
             // The default playhead depends on the first difference. The user did not make this
             // move, so the reset marks the playhead as not placed.

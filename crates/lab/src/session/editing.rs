@@ -94,7 +94,7 @@ impl Session {
         let before = self.result.clone();
         let playhead = self.playhead;
         // In a comparison, the tiles already have a second value.
-        if self.plays_live() && self.compared.is_none() {
+        if self.compared.is_none() {
             self.before_flip = toggle.map(|toggle| BeforeFlip {
                 toggle,
                 text: self.text.clone(),
@@ -103,6 +103,10 @@ impl Session {
         }
         self.load_script(script, text);
         self.move_to_matching_scene(&before, playhead);
+
+        if self.flip_until(None).is_some() {
+            return;
+        }
 
         // "Still lost" and "prevented" refer to the previous run, so skip them while the user is
         // comparing A with B.

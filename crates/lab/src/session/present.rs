@@ -13,7 +13,6 @@ use highwater_diagram::story;
 use highwater_i18n::answer::{Part, PartText, Severity, describe_delay};
 use highwater_i18n::impact::duration;
 use highwater_i18n::{Arg, Text, say};
-use highwater_summary::losses::UnnamedLoss;
 use highwater_summary::scenes::{Opening, Scene};
 use highwater_summary::{History, Service};
 
@@ -182,22 +181,10 @@ impl<'a> Present<'a> {
 
     fn data(self) -> Status {
         let text = self.text;
-        let lost = self.so_far(&self.result.summary.losses.records);
-        let mut n = lost.len() as u64;
-        let mut marker = None;
-        for loss in self.so_far(&self.result.summary.losses.unnamed) {
-            match loss {
-                UnnamedLoss::Offsets(from, to) => n = n.saturating_add(to.since(from)),
-                UnnamedLoss::Marker { commit: true } => {
-                    marker = Some(say!(text, AnswerCommitMarkerLost))
-                }
-                UnnamedLoss::Marker { commit: false } => {
-                    marker = Some(say!(text, AnswerAbortMarkerLost))
-                }
-            }
-        }
-
+        let losses = &self.result.summary.losses;
+        let n = losses.count_before(self.next_event);
         if n > 0 {
+            let lost = self.so_far(&losses.records);
             let records = Arg::RecordList(&lost);
             return Status {
                 counted: Some(say!(text, AnswerLostCount, n)),
@@ -205,7 +192,12 @@ impl<'a> Present<'a> {
                 ..Status::new(Severity::Loss, say!(text, LiveLost))
             };
         }
-        if let Some(marker) = marker {
+        if let Some(is_commit) = losses.marker_before(self.next_event) {
+            let marker = if is_commit {
+                say!(text, AnswerCommitMarkerLost)
+            } else {
+                say!(text, AnswerAbortMarkerLost)
+            };
             return Status::new(Severity::Loss, marker);
         }
 
@@ -219,8 +211,7 @@ impl<'a> Present<'a> {
 
     fn copies(self) -> Status {
         let text = self.text;
-        let acks = self.so_far(&self.history.copies).into_iter();
-        let Some(copies) = acks.min_by_key(|copies| copies.fewest) else {
+        let Some(copies) = self.history.fewest_copies_before(self.next_event) else {
             return Status::new(Severity::Neutral, say!(text, LiveNoAck));
         };
         let state = say!(

@@ -11,6 +11,7 @@ use highwater_diagram::cluster::{COLUMNS, ClusterSnapshot};
 use highwater_diagram::timeline::Timeline;
 use highwater_i18n::Text;
 use highwater_i18n::headline::{Headline, headline};
+use highwater_summary::flip::KnownRun;
 use highwater_summary::scenes::Scenes;
 use highwater_summary::trial::AnalyzedRun;
 use highwater_summary::{Analysis, Answer, History, RunIndex, Summary};
@@ -100,6 +101,17 @@ impl RunResult {
             impact: &self.impact,
             summary: &self.summary,
         }
+    }
+
+    /// The run as the tiles know it: up to the present of live play, or else whole. `None` if it hit
+    /// a simulation limit before then.
+    pub fn known_until(&self, present: Option<Instant>) -> Option<KnownRun<'_>> {
+        let Some(now) = present else {
+            return KnownRun::whole(self.analyzed());
+        };
+        let next_event = EventId(self.run.events_before(now) as u32);
+        let is_known = !self.run.cut_off || now <= self.end();
+        is_known.then(|| KnownRun::until(self.analyzed(), self.history(), now.at, next_event))
     }
 
     /// An index for looking up the faults, broker roles and ISR at any point of the run.

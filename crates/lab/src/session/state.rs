@@ -106,7 +106,7 @@ pub struct Session {
     pub(super) matrix: Option<Matrix>,
     /// The explanation of the last change of a setting.
     pub(super) reply: ChangeReply,
-    /// Set while the last edit is the flip of a toggle in a script that plays live.
+    /// Set while the last edit is the flip of a toggle.
     pub(super) before_flip: Option<BeforeFlip>,
     pub(super) axes: Axes,
     /// Whether playback moves by event, because a scene is expanded or a lesson asks for it.
@@ -256,7 +256,8 @@ impl Session {
         &self.result
     }
 
-    /// The explanation of the last setting change. It is empty after any other edit.
+    /// The remark on the last change of settings. It is empty after any other edit, and if
+    /// [`Session::flip_reply`] explains the change.
     pub fn reply(&self) -> &ChangeReply {
         &self.reply
     }

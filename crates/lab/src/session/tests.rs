@@ -10,6 +10,7 @@ mod cluster_marks;
 mod cluster_states;
 mod comparison;
 mod editing;
+mod flips;
 mod gallery;
 mod guidance;
 mod live;

@@ -30,7 +30,7 @@ impl Session {
         TileText { a, b, differs }
     }
 
-    fn tile_of_run(&self, text: &Text, result: &RunResult, part: Part) -> PartText {
+    pub(crate) fn tile_of_run(&self, text: &Text, result: &RunResult, part: Part) -> PartText {
         let words = match self.present() {
             Some(now) => Present::new(text, result, now).tile(part),
             None => format_part(text, result.answer(), part),

@@ -7,7 +7,8 @@ use highwater_i18n::{Locale, Text, answer, say};
 use super::hosting::{ARCHIVE_FOLDER_NAME, PICTURE_FOLDER_NAME, is_loopback};
 use super::{Embed, FigureKind, Platform};
 use crate::export::shared_settings_for_display;
-use crate::figure::{AnswerLength, ShortAnswer};
+use crate::figure::AnswerLength;
+use crate::short_answer::ShortAnswer;
 use crate::link::query;
 use crate::link::widget::{NARROW_BREAKPOINT, caption_lines};
 use crate::session::{Session, run_names};
@@ -75,11 +76,10 @@ impl Embed {
         }
 
         let mut answers: Vec<Vec<String>> = if options.figure.answer == AnswerLength::Short {
-            let ShortAnswer { results, cause } = ShortAnswer::new(text, &run, options.figure.parts);
-            let cause = Some(cause).filter(|cause| !cause.is_empty());
+            let ShortAnswer { results, reason, .. } = ShortAnswer::for_figure(text, &run, options.figure.parts);
             results
                 .into_iter()
-                .map(|(words, _)| [words].into_iter().chain(cause.clone()).collect())
+                .map(|(words, _)| [words].into_iter().chain(reason.clone()).collect())
                 .collect()
         } else {
             run.runs()

@@ -233,10 +233,7 @@ impl<'a> ServiceDelays<'a> {
 
     /// The part of the answer that reports these delays.
     pub fn part(&self) -> Part {
-        match self.kind {
-            Service::Writes => Part::Writes,
-            Service::Reads => Part::Reads,
-        }
+        self.kind.into()
     }
 
     /// Explains the longest `wait` that Reads shows, in place of the longest one from an append.

@@ -25,6 +25,8 @@ pub struct Ack {
     pub broker: BrokerId,
     /// The event in which the broker sent the response.
     pub sent: EventId,
+    /// The event in which the producer received it.
+    pub received: EventId,
     pub acks: Acks,
     pub records: Range<u64>,
     /// The offset of the first record.
@@ -97,6 +99,7 @@ impl<'a> History<'a> {
                 self.acks.push(Ack {
                     broker,
                     sent,
+                    received: event.id,
                     acks,
                     records,
                     base,

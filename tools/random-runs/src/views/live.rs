@@ -101,7 +101,7 @@ pub fn check_live_screen(case: &Case) -> Result<u64, String> {
 }
 
 /// Times between the first send and the end of the traffic, on ticks of playback.
-fn sampled_times(result: &RunResult) -> impl Iterator<Item = Millis> {
+pub(crate) fn sampled_times(result: &RunResult) -> impl Iterator<Item = Millis> {
     let records = &result.verdict.records;
     let time = |record: Option<&RecordVerdict>| record.map_or(0, |record| record.sent.at.0);
     let first = time(records.first());

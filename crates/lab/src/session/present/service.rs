@@ -30,7 +30,7 @@ impl Present<'_> {
         let text = self.text;
         let now = self.instant.at;
         let delay = self.delay(service);
-        let growing = delay.filter(|it| !it.is_wait() && it.period.end == Some(now));
+        let growing = delay.filter(|it| it.is_growing_at(now));
         let warning = |state| Status::new(Severity::Warning, state);
         let earlier = || {
             let delay = describe_delay(text, delay?);

@@ -11,7 +11,7 @@ use crate::session::naming;
 use crate::toggle::Toggle;
 
 /// The session after each possible change of a toggle.
-fn flips(session: &Session, toggle: Toggle) -> Vec<Session> {
+pub(super) fn flips(session: &Session, toggle: Toggle) -> Vec<Session> {
     let settings = &session.scenario().settings;
     let others = toggle
         .values(settings)

@@ -5,7 +5,7 @@ use highwater_diagram::view::TimelineView;
 use highwater_i18n::every_language;
 
 use super::*;
-use crate::figure::ShortAnswer;
+use crate::short_answer::ShortAnswer;
 use crate::link::{query, script};
 
 const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/worked-examples");
@@ -35,9 +35,9 @@ fn describe(embed: &Embed, session: &Session) -> String {
     let mut lines = vec![embed.form.fragment()];
     lines.push(crate::export::start_warnings(&text, &[session.result()]));
     if figure.answer.is_shown() {
-        let short = ShortAnswer::new(&text, &session, figure.parts);
+        let short = ShortAnswer::for_figure(&text, &session, figure.parts);
         lines.extend(short.results.into_iter().map(|(words, _)| words));
-        lines.push(short.cause);
+        lines.extend(short.reason);
     }
     let story = SceneTitles::untitled_story(&text, &session, figure);
     for row in SceneTitles::new(&text, &session, figure)
@@ -271,7 +271,7 @@ fn the_cause_names_an_impossible_start_and_an_exit() {
 fn data_says_when_an_unclean_election_would_recover_a_record() {
     let data = |steps: &str| {
         let session = Session::from_link(&format!("?script=set_min.isr=1~{steps}&v=1"));
-        ShortAnswer::new(&Text::english(), &session, Parts::ALL)
+        ShortAnswer::for_figure(&Text::english(), &session, Parts::ALL)
             .results
             .remove(0)
             .0

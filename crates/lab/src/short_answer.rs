@@ -1,0 +1,180 @@
+//! The short answer: one result and its reason. The lab and `answer=short` share it.
+
+use highwater_diagram::part::{FigurePart, Parts};
+use highwater_i18n::answer::{self, Part, PartText, Severity};
+use highwater_i18n::prevention::traffic_name;
+use highwater_i18n::{Text, say};
+use highwater_summary::flip::Interruption;
+use highwater_summary::prevention::Traffic;
+use highwater_summary::trial::AnswerDiff;
+use highwater_summary::{Finding, Service};
+
+use crate::session::present::Present;
+use crate::session::run_names::LETTERS;
+use crate::session::{RunResult, Session};
+
+/// The lab's reason has at most this many sentences, and a figure's has one.
+const MAX_SENTENCES: usize = 2;
+
+/// One tile of a session's runs, and why it says what it does.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ShortAnswer {
+    /// The result of run A, and of any run B.
+    pub results: Vec<(String, Severity)>,
+    /// One line on the clients that are not the result. A figure and a comparison have none.
+    pub clients: String,
+    /// The sentences of the cause, or of the reply to a flip.
+    pub reason: Vec<String>,
+}
+
+impl ShortAnswer {
+    /// The lab's answer, whose results are headlines.
+    pub fn for_lab(text: &Text, session: &Session) -> ShortAnswer {
+        let part = main_part(text, session);
+        let result = |run| {
+            let tile = session.tile_of_run(text, run, part);
+            (headline(text, &tile, part), tile.severity)
+        };
+
+        let mut reason = session.flip_reply(text);
+        if reason.is_empty() {
+            reason = causes(text, session);
+        }
+        ShortAnswer {
+            results: session.runs().map(result).collect(),
+            clients: describe_clients(text, session, part),
+            reason,
+        }
+    }
+
+    /// The answer of a figure that draws `parts`. Each result is a whole tile on one line.
+    pub fn for_figure(text: &Text, session: &Session, parts: Parts) -> ShortAnswer {
+        // The answer calls a record what the drawing calls it.
+        let naming = |run: &RunResult| {
+            if parts.has(FigurePart::Names) {
+                text.clone()
+            } else {
+                text.with_record_offsets(&run.verdict, u32::MAX)
+            }
+        };
+        let part = main_part(text, session);
+        let result = |run| {
+            let text = &naming(run);
+            let tile = session.tile_of_run(text, run, part);
+            (tile.line(text), tile.severity)
+        };
+
+        // A figure has no control for the hint to send a record.
+        let answer = session.result().answer();
+        let has_cause = session.errors().is_empty() && answer.reasons != [Finding::SendHint];
+        let mut reason = Vec::new();
+        if session.compared().is_none() {
+            reason = session.flip_reply(text);
+            if reason.is_empty() && has_cause {
+                reason = answer::main_sentences(&naming(session.result()), answer, 1);
+            }
+        }
+        ShortAnswer {
+            results: session.runs().map(result).collect(),
+            clients: String::new(),
+            reason,
+        }
+    }
+}
+
+/// Chooses the tile that is the result.
+fn main_part(text: &Text, session: &Session) -> Part {
+    let worst_of = |parts: &[Part], severity| {
+        let has_it = |part| {
+            let mut tiles = session.runs().map(|it| session.tile_of_run(text, it, part));
+            tiles.any(|tile| tile.severity == severity)
+        };
+        parts.iter().copied().find(|part| has_it(*part))
+    };
+
+    if let Some(now) = session.present() {
+        let harm = [Severity::Loss, Severity::Warning]
+            .into_iter()
+            .find_map(|severity| worst_of(&[Part::Data], severity));
+        let is_stopped = |service| {
+            let mut runs = session.runs().filter_map(|it| it.known_until(Some(now)));
+            runs.any(|it| matches!(it.interruption(service), Interruption::Stopped(_)))
+        };
+        let mut clients = [Service::Writes, Service::Reads].into_iter();
+        let stopped = || clients.find(|it| is_stopped(*it)).map(Part::from);
+        return harm.or_else(stopped).unwrap_or(Part::Data);
+    }
+
+    let parts = AnswerDiff::PARTS_BY_SERIOUSNESS;
+    let changed = || Some(session.flip()?.part);
+    worst_of(&parts, Severity::Loss)
+        .or_else(changed)
+        .or_else(|| worst_of(&parts, Severity::Warning))
+        .unwrap_or(Part::Data)
+}
+
+/// A tile without its note. Data needs no heading, unless it says no more than "unknown".
+fn headline(text: &Text, tile: &PartText, part: Part) -> String {
+    let PartText { name, value, .. } = tile;
+    if *value == say!(text, AnswerIncomplete) {
+        return tile.line(text);
+    }
+
+    // "m2" is a name.
+    let is_name = value.strip_prefix('m').is_some_and(|rest| {
+        rest.starts_with(|next: char| next.is_ascii_digit())
+    });
+    match part {
+        Part::Data if is_name => value.clone(),
+        Part::Data => say!(text, AnswerHeadline, value),
+        _ => say!(text, AnswerLine, name, value),
+    }
+}
+
+fn describe_clients(text: &Text, session: &Session, result: Part) -> String {
+    if session.compared().is_some() || !session.errors().is_empty() {
+        return String::new();
+    }
+
+    let line = |name: &str, value: &str| say!(text, AnswerLine, name, value);
+    let [writes, reads] = [Part::Writes, Part::Reads]
+        .map(|part| (part != result).then(|| session.tile_of_run(text, session.result(), part)));
+    match (writes, reads) {
+        (Some(writes), Some(reads)) if writes.value == reads.value => {
+            let both = say!(text, AnswerHeadline, value = traffic_name(Traffic::Both));
+            line(&both, &writes.value)
+        }
+        (writes, reads) => {
+            let tiles = writes.into_iter().chain(reads);
+            let lines: Vec<String> = tiles.map(|it| line(&it.name, &it.value)).collect();
+            lines.join(" · ")
+        }
+    }
+}
+
+/// The cause of run A's result, and that of run B if it is another.
+fn causes(text: &Text, session: &Session) -> Vec<String> {
+    if !session.errors().is_empty() {
+        return Vec::new();
+    }
+
+    let cause = |run: &RunResult, count| match session.present() {
+        Some(now) => {
+            let cause = Present::new(text, run, now).cause();
+            let sentences = answer::split_sentences(&cause).take(count);
+            sentences.map(|it| it.trim_end().to_owned()).collect()
+        }
+        None => answer::main_sentences(text, run.answer(), count),
+    };
+    let own = cause(session.result(), MAX_SENTENCES);
+    match session.compared() {
+        Some(b) if cause(&b.result, MAX_SENTENCES) != own => {
+            let runs = session.runs().zip(LETTERS);
+            let lines = runs.filter_map(|(result, run)| {
+                Some(say!(text, InRun, run, text = cause(result, 1).pop()?))
+            });
+            lines.collect()
+        }
+        _ => own,
+    }
+}
