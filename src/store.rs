@@ -27,8 +27,6 @@ pub struct Lab {
     /// Notifies when another record is selected, or playback or live play starts or stops.
     mode_changed: Trigger,
     frame_passed: Trigger,
-    /// Notifies when the user switches Keep sending on, so that the page can show Charts.
-    pub sending_started: Trigger,
     /// The text in the editor, which may be invalid.
     pub script: Memo<Arc<str>>,
     /// The run of the last valid script.
@@ -71,7 +69,6 @@ impl Lab {
             content_changed,
             mode_changed,
             frame_passed: Trigger::new(),
-            sending_started: Trigger::new(),
             script: shared_memo(move || read_tracking(content_changed).text().clone()),
             run,
             run_b: Memo::new_with_compare(
@@ -95,9 +92,6 @@ impl Lab {
 
     /// Applies a command to the session and notifies the signals that it affects.
     pub fn dispatch(self, command: Command) {
-        if matches!(command, Command::KeepSending(true)) {
-            self.sending_started.notify();
-        }
         self.update(|session| session.apply(command));
     }
 

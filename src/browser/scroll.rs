@@ -1,30 +1,14 @@
 //! Scrolls the page to the result of an action, or to content below the screen.
 
-use std::cell::Cell;
-
 use leptos::html::Div;
 use leptos::prelude::*;
 use wasm_bindgen::JsCast;
 use web_sys::{DomRect, Element, ScrollIntoViewOptions, ScrollLogicalPosition};
 
-use super::observe::SizeObserver;
-
 /// Scrolls just far enough to show an element, once pending changes have been rendered.
 pub fn reveal(node: NodeRef<Div>) {
     request_animation_frame(move || {
         if let Some(element) = node.try_get_untracked().flatten() {
-            bring_into_view(&element);
-        }
-    });
-}
-
-/// Scrolls the first match of `selector` into view in the next frame, unless the user has already
-/// scrolled past its top.
-pub fn reveal_unless_passed(selector: &'static str) {
-    request_animation_frame(move || {
-        if let Some(element) = find(selector)
-            && element.get_bounding_client_rect().top() > 0.0
-        {
             bring_into_view(&element);
         }
     });
@@ -36,25 +20,6 @@ pub fn to_each(selectors: &[&str]) {
     for element in selectors.iter().filter_map(|selector| find(selector)) {
         bring_into_view(&element);
     }
-}
-
-/// Keeps the first match of `selector` at its place on screen while `is_wanted`, by scrolling as far
-/// as the content above it grows or shrinks. The browser's own scroll anchoring picks another
-/// element, and is off at the top of a page.
-pub fn anchor(selector: &'static str, is_wanted: impl Fn() -> bool + Copy + 'static) {
-    Effect::new(move |_: Option<Option<SizeObserver>>| {
-        let last_top = Cell::new(None::<f64>);
-        SizeObserver::new(&find("body")?, move || {
-            let scrolled = window().scroll_y().unwrap_or_default();
-            let top = bounds(selector).map(|area| area.top() + scrolled);
-            if let (Some(before), Some(now)) = (last_top.replace(top), top)
-                && (now - before).abs() >= 0.5
-                && is_wanted()
-            {
-                window().scroll_by_with_x_and_y(0.0, now - before);
-            }
-        })
-    });
 }
 
 /// The place in the viewport of the first match of `selector`.

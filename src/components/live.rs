@@ -1,16 +1,16 @@
 //! The parts of a page that only live play needs.
 
 use highwater_diagram::with_non_breaking_durations;
-use highwater_i18n::answer::Part;
-use highwater_i18n::{Key, say};
+use highwater_i18n::answer::{Part, short_cause};
+use highwater_i18n::say;
 use highwater_lab::session::present::Present;
-use highwater_lab::session::{Command, Session};
+use highwater_lab::session::Session;
 use leptos::html::Div;
 use leptos::prelude::*;
 
-use super::playback::{PLAY_BUTTON_ID, name_differing_runs};
+use super::playback::SkipToEnd;
+use super::playback::caption::name_differing_runs;
 use crate::browser::fit::{fold_last, shrink_to_fit, unfold_all};
-use crate::browser::focus;
 use crate::i18n::use_text;
 use crate::store::{Lab, use_lab};
 
@@ -26,7 +26,7 @@ pub struct Cause {
 pub type CauseOfRun = (Option<&'static str>, Cause);
 
 /// Describes run A (`false`), and run B (`true`) if there is one and it differs. Reactive.
-pub fn causes_of_runs(lab: Lab, describe: impl Fn(bool) -> Cause) -> Vec<CauseOfRun> {
+fn causes_of_runs(lab: Lab, describe: impl Fn(bool) -> Cause) -> Vec<CauseOfRun> {
     let a = describe(false);
     let is_comparing = lab.run_b.read().is_some();
     match is_comparing.then(|| describe(true)) {
@@ -35,37 +35,46 @@ pub fn causes_of_runs(lab: Lab, describe: impl Fn(bool) -> Cause) -> Vec<CauseOf
     }
 }
 
-/// Derives the words of [`PresentCause`]. Outside live play there are none.
-pub fn use_present_causes(hints: &'static [Key]) -> Memo<Vec<CauseOfRun>> {
+/// Derives the words under the tiles: the reply to a flip, or else each run's cause. With
+/// `suggests_fault`, live play also says what to try until the first fault.
+pub fn use_causes(suggests_fault: bool) -> Memo<Vec<CauseOfRun>> {
     let lab = use_lab();
     let text = use_text();
 
+    let of_whole_run = move |is_b| Cause {
+        words: short_cause(text, lab.result(is_b).answer()),
+        is_counting: false,
+    };
+    let of_present = move |is_b, now| {
+        let result = lab.result(is_b);
+        let present = Present::new(text, &result, now);
+        let suggestion =
+            (suggests_fault && present.is_before_any_fault()).then(|| say!(text, LiveTryFault));
+
+        let has_ended = lab.peek(Session::has_traffic_ended);
+        let ending = has_ended.then(|| say!(text, NowTrafficEnded));
+        let sentences = std::iter::once(present.cause()).chain(ending.or(suggestion));
+        Cause {
+            words: text.sentences(sentences.filter(|sentence| !sentence.is_empty())),
+            is_counting: present.is_counting(),
+        }
+    };
+
     // A memo, so that screen readers hear the line only when its words change.
     Memo::new(move |_| {
-        let Some(now) = lab.present.get() else {
-            return Vec::new();
-        };
-        let describe = |is_b| {
-            let result = lab.result(is_b);
-            let present = Present::new(text, &result, now);
-            let suggests_fault = !hints.is_empty() && present.is_before_any_fault();
-            let suggest = |hint: &Key| match hint {
-                Key::LiveTryLoss => present.suggest_loss(),
-                _ => Some(text.fill(*hint, &[])),
+        let present = lab.present.get();
+        let reply = lab.with_content(|session| session.flip_reply(text));
+        if !reply.is_empty() {
+            let reply = Cause {
+                words: text.sentences(reply),
+                is_counting: present.is_some() && lab.peek(Session::flip).is_some_and(|it| it.can_grow()),
             };
-            let suggestion =
-                suggests_fault.then(|| text.sentences(hints.iter().filter_map(suggest)));
-
-            let has_ended = lab.peek(Session::has_traffic_ended);
-            let ending = has_ended.then(|| say!(text, NowTrafficEnded));
-            let sentences = std::iter::once(present.cause()).chain(ending.or(suggestion));
-            let faults = present.harmless_faults();
-            Cause {
-                words: text.sentences(sentences.filter(|sentence| !sentence.is_empty())),
-                is_counting: faults.is_some_and(|faults| !faults.followers.is_empty()),
-            }
-        };
-        causes_of_runs(lab, describe)
+            return vec![(None, reply)];
+        }
+        causes_of_runs(lab, |is_b| match present {
+            Some(now) => of_present(is_b, now),
+            None => of_whole_run(is_b),
+        })
     })
 }
 
@@ -73,12 +82,9 @@ pub fn use_present_causes(hints: &'static [Key]) -> Memo<Vec<CauseOfRun>> {
 /// line each if their causes differ. Its height is fixed, so the last sentences of a long
 /// text are behind More.
 #[component]
-pub fn PresentCause(
-    /// The sentences that suggest what to try, until the first fault.
-    hints: &'static [Key],
-) -> impl IntoView {
+pub fn PresentCause() -> impl IntoView {
     let text = use_text();
-    let lines = use_present_causes(hints);
+    let lines = use_causes(false);
 
     let node = NodeRef::<Div>::new();
     let is_open = RwSignal::new(false);
@@ -108,7 +114,7 @@ pub fn PresentCause(
             >
                 {move || if is_open.get() { say!(text, VerdictCollapse) } else { say!(text, LiveMore) }}
             </button>
-            " "<SkipToEnd />
+            " "<SkipToEnd class="link" />
         </div>
     }
 }
@@ -129,17 +135,7 @@ pub fn cause_by_sentence((mut letter, cause): CauseOfRun) -> impl IntoView {
 /// Takes the place of content that would tell how the run ends.
 #[component]
 pub fn AnswerLater() -> impl IntoView {
-    view! { <p class="answer-later">{say!(use_text(), LiveAnswerLater)}" "<SkipToEnd /></p> }
-}
-
-#[component]
-fn SkipToEnd() -> impl IntoView {
-    let lab = use_lab();
-    let skip = move |_| {
-        focus::without_scrolling(PLAY_BUTTON_ID);
-        lab.dispatch(Command::Last);
-    };
-    view! { <button type="button" class="link" on:click=skip>{say!(use_text(), LiveSkip)}</button> }
+    view! { <p class="answer-later">{say!(use_text(), LiveAnswerLater)}" "<SkipToEnd class="link" /></p> }
 }
 
 /// Tells screen readers of each new scene, and of each tile whose state changes.

@@ -1,28 +1,26 @@
 //! The playback bar and the frame loop that drives it.
 
+pub mod caption;
+
 use highwater_core::sim::Instant;
-use highwater_diagram::{clock_time, story, with_non_breaking_durations};
+use highwater_diagram::clock_time;
 use highwater_i18n::arg::millis;
-use highwater_i18n::because::Narrator;
 use highwater_i18n::impact::duration;
-use highwater_i18n::{Text, say};
-use highwater_lab::figure::SceneTitles;
-use highwater_lab::session::playback::Caption;
+use highwater_i18n::say;
 use highwater_lab::session::playback::player::SPEEDS;
-use highwater_lab::session::present::Present;
-use highwater_lab::session::{Command, RunResult, Session};
+use highwater_lab::session::{Command, Session};
 use leptos::ev;
 use leptos::prelude::*;
 
+use self::caption::{CaptionView, CaptionWords, politeness};
 use super::live::Announcements;
 use crate::browser::focus;
 use crate::browser::observe::on_window;
 use crate::i18n::use_text;
-use crate::store::{Lab, use_lab};
+use crate::store::use_lab;
 
-/// The element id that lets a page focus its Play button. Only a player with `space_key` has it, so
-/// a page may have only one.
-pub const PLAY_BUTTON_ID: &str = "play";
+/// The id of the Play button of [`StagePlayback`], of which a page may have only one.
+const PLAY_BUTTON_ID: &str = "play";
 const SCRUBBER_STEPS: i32 = 10_000;
 const PLAY_ICON: &str = "M3 1l10 6-10 6z";
 const PAUSE_ICON: &str = "M2 1h4v12H2zM8 1h4v12H8z";
@@ -69,23 +67,17 @@ pub fn Playback(
     /// Replaces the caption while it is set.
     #[prop(optional, into)]
     note: MaybeProp<String>,
-    /// Shows Space as the Play button's shortcut and gives the button [`PLAY_BUTTON_ID`]. The page
-    /// must handle the key.
-    #[prop(optional)]
-    space_key: bool,
+
 ) -> impl IntoView {
     let lab = use_lab();
     let text = use_text();
     use_frame_loop(Signal::stored(false));
 
-    // Turn announcements off during playback, because captions change faster than a screen reader
-    // can speak them.
-    let live = move || if lab.playing.get() { "off" } else { "polite" };
     view! {
         <div class="player" role="group" aria-label=say!(text, PlayerName)>
-            <PlaybackControls space_key />
+            <PlaybackControls />
             <Announcements />
-            <p class="player-caption" aria-live=live aria-atomic="true">
+            <p class="player-caption" aria-live=move || politeness(lab) aria-atomic="true">
                 <Show when=move || note.read().is_some() fallback=CaptionView>
                     {move || note.get()}
                 </Show>
@@ -107,11 +99,10 @@ pub fn CompactPlayback(
     use_frame_loop(is_suspended);
 
     let caption = lab.select(Session::caption);
-    let live = move || if lab.playing.get() { "off" } else { "polite" };
     view! {
         <div class="player" role="group" aria-label=say!(text, PlayerName)>
             <div class="player-controls">
-                <PlayButton space_key=false />
+                <PlayButton />
                 <b class="player-clock">{move || clock_time(lab.playhead.get().at)}</b>
                 <Scrubber />
                 <SpeedMenu />
@@ -126,8 +117,8 @@ pub fn CompactPlayback(
                 {children()}
             </div>
             <Announcements />
-            <p class="unseen" aria-live=live aria-atomic="true">
-                {move || caption_text(text, lab, caption.get())}
+            <p class="unseen" aria-live=move || politeness(lab) aria-atomic="true">
+                <CaptionWords caption />
             </p>
         </div>
     }
@@ -151,46 +142,62 @@ fn LetTimePassButton() -> impl IntoView {
 
 /// The Previous, Play and Next buttons, the slider and the speed menu, without the caption.
 #[component]
-pub fn PlaybackControls(
-    /// Whether the Play button declares Space as its shortcut and gets [`PLAY_BUTTON_ID`].
-    space_key: bool,
-) -> impl IntoView {
-    let text = use_text();
+pub fn PlaybackControls() -> impl IntoView {
+    let [previous, next] = step_buttons();
+    view! { <div class="player-controls">{previous}<PlayButton />{next}<Scrubber /><SpeedMenu /></div> }
+}
+
+/// The lab's controls in one row, which ends in the button that skips time. The page shows the
+/// caption, and handles the Space key.
+#[component]
+pub fn StagePlayback() -> impl IntoView {
+    let lab = use_lab();
+    use_frame_loop(Signal::stored(false));
+
+    let time = move || {
+        let at = lab.playhead.get().at;
+        if lab.is_live.get() { clock_time(at) } else { millis(at) }
+    };
     view! {
-        <div class="player-controls">
-            <StepButton
-                label=say!(text, PlayerPrevious)
-                icon=PREVIOUS_ICON
-                target=Session::previous_button_target
-            />
-            <PlayButton space_key />
-            <StepButton
-                label=say!(text, PlayerNext)
-                icon=NEXT_ICON
-                target=Session::next_button_target
-            />
-            <Scrubber />
-            <SpeedMenu />
+        <div class="player player-stage" role="group" aria-label=say!(use_text(), PlayerName)>
+            <div class="player-controls">
+                <PlayButton attr:id=PLAY_BUTTON_ID attr:aria-keyshortcuts="Space" />
+                {step_buttons()}
+                <Scrubber />
+                <b class="player-clock">{time}</b>
+                <SpeedMenu />
+                <div class="player-skip">
+                    <Show when=move || lab.is_live.get() fallback=LetTimePassButton>
+                        <SkipToEnd class="btn" />
+                    </Show>
+                </div>
+            </div>
+            <Announcements />
         </div>
     }
 }
 
+/// Ends live play, and shows the whole run.
 #[component]
-fn PlayButton(space_key: bool) -> impl IntoView {
+pub fn SkipToEnd(class: &'static str) -> impl IntoView {
     let lab = use_lab();
-    let text = use_text();
+    let skip = move |_| {
+        focus::without_scrolling(PLAY_BUTTON_ID);
+        lab.dispatch(Command::Last);
+    };
+    view! { <button type="button" class=class on:click=skip>{say!(use_text(), LiveSkip)}</button> }
+}
+
+#[component]
+fn PlayButton() -> impl IntoView {
+    let lab = use_lab();
     view! {
         <button
             type="button"
             class="btn main player-toggle"
-            id=space_key.then_some(PLAY_BUTTON_ID)
-            aria-keyshortcuts=space_key.then_some("Space")
             on:click=move |_| lab.dispatch(Command::PlayPause)
         >
             {play_or_pause(lab.playing.into())}
-            {space_key.then(|| view! {
-                <kbd aria-hidden="true">{say!(text, PlayerSpaceKey)}</kbd>
-            })}
         </button>
     }
 }
@@ -230,15 +237,22 @@ fn SpeedMenu() -> impl IntoView {
     }
 }
 
-#[component]
-fn StepButton(label: String, icon: &'static str, target: fn(&Session) -> Instant) -> impl IntoView {
+/// The buttons that step back and forward.
+fn step_buttons() -> [impl IntoView; 2] {
     let lab = use_lab();
-    let step = move |_| lab.dispatch(Command::Seek(lab.peek(target)));
-    view! {
-        <button type="button" class="btn player-step" aria-label=label on:click=step>
-            <svg viewBox="0 0 14 14" aria-hidden="true"><path d=icon /></svg>
-        </button>
-    }
+    let text = use_text();
+    let button = |label: String, icon: &'static str, target: fn(&Session) -> Instant| {
+        let step = move |_| lab.dispatch(Command::Seek(lab.peek(target)));
+        view! {
+            <button type="button" class="btn player-step" aria-label=label on:click=step>
+                <svg viewBox="0 0 14 14" aria-hidden="true"><path d=icon /></svg>
+            </button>
+        }
+    };
+    [
+        button(say!(text, PlayerPrevious), PREVIOUS_ICON, Session::previous_button_target),
+        button(say!(text, PlayerNext), NEXT_ICON, Session::next_button_target),
+    ]
 }
 
 #[component]
@@ -298,119 +312,3 @@ fn Scrubber() -> impl IntoView {
     }
 }
 
-/// The text that describes the scene or the event at the playhead.
-#[component]
-pub fn CaptionView() -> impl IntoView {
-    let lab = use_lab();
-    let text = use_text();
-    let caption = lab.select(Session::caption);
-    let time = move || match caption.get() {
-        Caption::Scenes(_) | Caption::Present(_) => None,
-        Caption::Event { skipped, .. } => Some(view! {
-            <b>{move || millis(lab.playhead.get().at)}</b>" "
-            {skipped.map(|time| view! {
-                <span class="player-skipped">{say!(text, PlayerLater, time)}</span>" "
-            })}
-        }),
-    };
-
-    let clock = move || {
-        let Caption::Present(_) = caption.get() else {
-            return None;
-        };
-        let time = clock_time(lab.playhead.get().at);
-        Some(view! { <b class="player-clock">{time}</b>" " })
-    };
-    let words = move || with_non_breaking_durations(&caption_text(text, lab, caption.get()));
-
-    view! { {time}{clock}{words} }
-}
-
-/// The caption for all runs. Reactive.
-fn caption_text(text: &Text, lab: Lab, caption: Caption) -> String {
-    let a = lab.run.get();
-    let limit = lab.peek(Session::until).unwrap_or(a.end());
-    let titles = use_context::<Memo<SceneTitles>>().get().unwrap_or_default();
-    let describe = |is_b| {
-        caption_for_run(
-            text,
-            &lab.result(is_b),
-            caption,
-            usize::from(is_b),
-            limit,
-            &titles,
-        )
-    };
-
-    match name_differing_runs(text, lab, describe) {
-        Some(words) => words,
-        None if a.run.steps.is_empty() => say!(text, PlayerEmpty),
-        None => say!(text, PlayerStart),
-    }
-}
-
-/// Describes run A (`false`) and any run B (`true`), and names them only if they differ. Reactive.
-pub(super) fn name_differing_runs(
-    text: &Text,
-    lab: Lab,
-    describe: impl Fn(bool) -> Option<String>,
-) -> Option<String> {
-    let in_a = describe(false);
-    if lab.run_b.read().is_none() {
-        return in_a;
-    }
-    let in_b = describe(true);
-    if in_a == in_b {
-        return in_a;
-    }
-
-    let named = [("A", in_a), ("B", in_b)]
-        .into_iter()
-        .filter_map(|(run, words)| Some(say!(text, InRun, run, text = words?)));
-    Some(text.sentences(named))
-}
-
-/// The caption of run A (`side` 0) or run B (`side` 1), if it has one. Script steps after `limit`
-/// are left out of the title.
-fn caption_for_run(
-    text: &Text,
-    result: &RunResult,
-    caption: Caption,
-    side: usize,
-    limit: Instant,
-    titles: &SceneTitles,
-) -> Option<String> {
-    let run = &result.run;
-    match caption {
-        Caption::Present(now) => Present::new(text, result, now).caption(),
-        Caption::Scenes(scenes) => {
-            if run.steps.is_empty() {
-                return None;
-            }
-            let (index, is_over) = scenes[side]?;
-            let scene = result.scenes.all().get(index)?;
-
-            let effect =
-                is_over.then(|| story::describe_consequences(text, run, result.index(), scene));
-            let title = titles
-                .get(side == 1, scene.start)
-                .unwrap_or_else(|| story::scene_title(text, run, result.index(), scene, limit));
-            let parts = [title]
-                .into_iter()
-                .chain(effect)
-                .filter(|part| !part.is_empty());
-            Some(text.sentences(parts.map(|part| say!(text, FullStop, sentence = part))))
-        }
-        Caption::Event {
-            events, explained, ..
-        } => {
-            let narrator = Narrator::new(text, run);
-            let event = result.event(events[side]?)?;
-            Some(if explained {
-                narrator.because(event).text
-            } else {
-                narrator.caption(event)
-            })
-        }
-    }
-}

@@ -18,7 +18,11 @@ use crate::store::{Lab, use_lab};
 /// so that the layout does not shift. Live play leaves it out, because even its space tells of a
 /// problem.
 #[component]
-pub fn PreventedByLine() -> impl IntoView {
+pub fn PreventedByLine(
+    /// Lists only this many fixes.
+    #[prop(default = usize::MAX)]
+    limit: usize,
+) -> impl IntoView {
     let lab = use_lab();
     let text = use_text();
 
@@ -31,7 +35,8 @@ pub fn PreventedByLine() -> impl IntoView {
 
     let found = use_prevention_search(lab, is_shown);
     let lines = move || match (found.get(), problem.get()) {
-        (Some(found), _) => {
+        (Some(mut found), _) => {
+            found.remedies.truncate(limit);
             let lines = prevention::remedy_lines(text, &found).into_iter();
             lines.map(remedy_line).collect_view().into_any()
         }

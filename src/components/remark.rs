@@ -27,14 +27,7 @@ pub fn SettingChangeRemark() -> impl IntoView {
     let words = move |remark| match remark {
         ChangeRemark::Prevented(problem, costs) => view! {
             {prevention::describe_prevented_problem(text, &problem, &costs)}" "
-            <button
-                type="button"
-                class="link"
-                id=UNDO_BUTTON_ID
-                on:click=move |_| lab.dispatch(Command::Undo)
-            >
-                {say!(text, Undo)}
-            </button>
+            <UndoLink />
         }
         .into_any(),
         ChangeRemark::Record(change) => prevention::describe_record_change(text, change).into_any(),
@@ -45,6 +38,27 @@ pub fn SettingChangeRemark() -> impl IntoView {
         let has_words = loss.is_some() || remark.is_some();
         let loss = loss.map(|loss| view! { <b>{loss.describe(text)}</b>" " });
         has_words.then(|| view! { <p class="verdict-note">{loss}{remark.map(words)}</p> })
+    }
+}
+
+/// Follows the reply to a flip that the reader has made here.
+#[component]
+pub fn UndoFlip() -> impl IntoView {
+    let lab = use_lab();
+    let is_offered = Memo::new(move |_| {
+        lab.present.track();
+        lab.with_content(|it| it.has_flip() && it.can_undo() && it.flip().is_some())
+    });
+    view! { <Show when=move || is_offered.get()><UndoLink />" "</Show> }
+}
+
+#[component]
+fn UndoLink() -> impl IntoView {
+    let lab = use_lab();
+    view! {
+        <button type="button" class="link" id=UNDO_BUTTON_ID on:click=move |_| lab.dispatch(Command::Undo)>
+            {say!(use_text(), Undo)}
+        </button>
     }
 }
 

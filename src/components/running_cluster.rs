@@ -6,7 +6,7 @@ mod answer;
 use highwater_diagram::part::Parts;
 use highwater_diagram::view::Panel;
 use highwater_i18n::warnings::WarningSeverity;
-use highwater_i18n::{Key, say};
+use highwater_i18n::say;
 use highwater_lab::controls::{Buttons, Controls};
 use highwater_lab::session::Session;
 use highwater_lab::toggle::Toggle;
@@ -36,9 +36,9 @@ pub fn RunningCluster(
     /// Whether to show the tiles and the present cause.
     #[prop(default = true)]
     has_answer: bool,
-    /// The sentences that suggest what to try.
+    /// Whether to suggest a crash or a stall.
     #[prop(optional)]
-    hints: &'static [Key],
+    suggests_fault: bool,
 ) -> impl IntoView {
     let lab = use_lab();
     let text = use_text();
@@ -64,7 +64,7 @@ pub fn RunningCluster(
     view! {
         <div class="running" style=counts node_ref=node>
             {(!toggles.is_empty()).then(|| view! { <Toggles which=toggles names_run=true /> })}
-            {has_answer.then(|| view! { <RunningAnswer hints is_open /> })}
+            {has_answer.then(|| view! { <RunningAnswer suggests_fault is_open /> })}
             <div class="running-stage">
                 <ClusterView controls=Controls::Only(buttons) parts=parts.with_rows_only() />
                 <CompactPlayback is_suspended=Signal::derive(move || !is_on_screen.get())>

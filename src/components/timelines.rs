@@ -63,6 +63,9 @@ pub fn Timelines(
     /// Whether to show the switch between the Story, Steps and Charts views.
     #[prop(into, default = Signal::stored(true))]
     has_switch: Signal<bool>,
+    /// Shows the lab's form of each view.
+    #[prop(optional)]
+    is_in_lab: bool,
 ) -> impl IntoView {
     let lab = use_lab();
     let timelines = use_timelines(|session| match views::timeline_view(session) {
@@ -79,7 +82,7 @@ pub fn Timelines(
                 <div class="timelines-bar"><TimelineStyleSwitch /></div>
             </Show>
             {move || match timeline_view.get() {
-                TimelineView::Story => view! { <StoryView timelines options compact /> }.into_any(),
+                TimelineView::Story => view! { <StoryView timelines options compact is_in_lab /> }.into_any(),
                 TimelineView::Steps => view! { <StepsView timelines options /> }.into_any(),
                 TimelineView::Charts => view! {
                     <ChartsView timelines options compact on_expand />
@@ -90,7 +93,7 @@ pub fn Timelines(
 }
 
 #[component]
-pub fn TimelineStyleSwitch() -> impl IntoView {
+fn TimelineStyleSwitch() -> impl IntoView {
     let lab = use_lab();
     let text = use_text();
     let timeline_view = lab.select(views::timeline_view);

@@ -10,7 +10,7 @@ mod table;
 
 use highwater_diagram::part::FigurePart;
 use highwater_i18n::warnings::WarningSeverity;
-use highwater_i18n::{Key, say};
+use highwater_i18n::say;
 use highwater_lab::controls::Button;
 use highwater_lab::export::{missing_retries, shared_settings};
 use highwater_lab::figure::{AnswerLength, SceneTitles};
@@ -39,7 +39,7 @@ use crate::i18n::{Localized, use_language, use_text};
 use crate::store::use_lab;
 use diagrams::Diagrams;
 use errors::Errors;
-use short_answer::ShortVerdict;
+use short_answer::FigureAnswer;
 pub use state::Widget;
 use table::OutcomeTableView;
 
@@ -133,11 +133,7 @@ fn provide_scene_titles(widget: Widget) {
 fn RunningContent(widget: Widget) -> impl IntoView {
     let figure = widget.options.get_value().figure;
     let buttons = figure.buttons;
-    let hints: &[Key] = if buttons.has(Button::Crash) && buttons.has(Button::Pause) {
-        &[Key::LiveTryFault]
-    } else {
-        &[]
-    };
+    let suggests_fault = buttons.has(Button::Crash) && buttons.has(Button::Pause);
 
     view! {
         <RunningCluster
@@ -146,7 +142,7 @@ fn RunningContent(widget: Widget) -> impl IntoView {
             toggles=figure.controls
             parts=figure.parts
             has_answer=figure.answer.is_shown()
-            hints
+            suggests_fault
         />
     }
 }
@@ -182,7 +178,7 @@ fn Content(widget: Widget) -> impl IntoView {
         })}
         <RunWarnings only=WarningSeverity::Warning />
         {(figure.answer == AnswerLength::Full).then(|| view! { <Verdict /><Clamp><PreventedByLine /></Clamp> })}
-        {(figure.answer == AnswerLength::Short).then(|| view! { <ShortVerdict parts=figure.parts /> })}
+        {(figure.answer == AnswerLength::Short).then(|| view! { <FigureAnswer parts=figure.parts /> })}
         <Diagrams parts=figure.parts expanded=widget.expanded />
         {figure.parts.has(FigurePart::Player).then(|| view! { <Playback note on:click=reveal_story /> })}
         <Show when=move || widget.expanded.get() && !asking.get() && !lab.is_live.get()>

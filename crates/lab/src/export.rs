@@ -53,7 +53,7 @@ impl Export {
         }
 
         let text = &text.with_broker_names(&options.figure.broker_names);
-        let mut session = session.clone();
+        let mut session = session.whole_run();
         // As in a widget, draw timelines instead of the Messages view while a prediction question
         // is unanswered.
         session.messages &= options.figure.accepts_messages_view() && session.question().is_none();

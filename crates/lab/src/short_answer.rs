@@ -25,6 +25,8 @@ pub struct ShortAnswer {
     pub clients: String,
     /// The sentences of the cause, or of the reply to a flip.
     pub reason: Vec<String>,
+    /// Whether a count in the reason grows as live play goes on. Screen readers must not hear each.
+    pub is_counting: bool,
 }
 
 impl ShortAnswer {
@@ -36,14 +38,11 @@ impl ShortAnswer {
             (headline(text, &tile, part), tile.severity)
         };
 
-        let mut reason = session.flip_reply(text);
-        if reason.is_empty() {
-            reason = causes(text, session);
-        }
         ShortAnswer {
             results: session.runs().map(result).collect(),
             clients: describe_clients(text, session, part),
-            reason,
+            reason: reason(text, session, MAX_SENTENCES),
+            is_counting: is_counting(text, session),
         }
     }
 
@@ -65,19 +64,18 @@ impl ShortAnswer {
         };
 
         // A figure has no control for the hint to send a record.
-        let answer = session.result().answer();
-        let has_cause = session.errors().is_empty() && answer.reasons != [Finding::SendHint];
-        let mut reason = Vec::new();
-        if session.compared().is_none() {
-            reason = session.flip_reply(text);
-            if reason.is_empty() && has_cause {
-                reason = answer::main_sentences(&naming(session.result()), answer, 1);
-            }
-        }
+        let own = session.result();
+        let has_reason = session.compared().is_none() && own.answer().reasons != [Finding::SendHint];
+        let reason = if has_reason {
+            reason(&naming(own), session, 1)
+        } else {
+            Vec::new()
+        };
         ShortAnswer {
             results: session.runs().map(result).collect(),
             clients: String::new(),
             reason,
+            is_counting: is_counting(text, session),
         }
     }
 }
@@ -152,10 +150,12 @@ fn describe_clients(text: &Text, session: &Session, result: Part) -> String {
     }
 }
 
-/// The cause of run A's result, and that of run B if it is another.
-fn causes(text: &Text, session: &Session) -> Vec<String> {
-    if !session.errors().is_empty() {
-        return Vec::new();
+/// The reply to a flip, or else `count` sentences of the cause. Runs with different causes get one
+/// sentence each.
+fn reason(text: &Text, session: &Session, count: usize) -> Vec<String> {
+    let reply = session.flip_reply(text);
+    if !reply.is_empty() || !session.errors().is_empty() {
+        return reply;
     }
 
     let cause = |run: &RunResult, count| match session.present() {
@@ -166,9 +166,9 @@ fn causes(text: &Text, session: &Session) -> Vec<String> {
         }
         None => answer::main_sentences(text, run.answer(), count),
     };
-    let own = cause(session.result(), MAX_SENTENCES);
+    let own = cause(session.result(), count);
     match session.compared() {
-        Some(b) if cause(&b.result, MAX_SENTENCES) != own => {
+        Some(b) if cause(&b.result, count) != own => {
             let runs = session.runs().zip(LETTERS);
             let lines = runs.filter_map(|(result, run)| {
                 Some(say!(text, InRun, run, text = cause(result, 1).pop()?))
@@ -176,5 +176,15 @@ fn causes(text: &Text, session: &Session) -> Vec<String> {
             lines.collect()
         }
         _ => own,
+    }
+}
+
+fn is_counting(text: &Text, session: &Session) -> bool {
+    let Some(now) = session.present() else {
+        return false;
+    };
+    match session.flip() {
+        Some(flip) => flip.can_grow(),
+        None => session.runs().any(|run| Present::new(text, run, now).is_counting()),
     }
 }

@@ -60,6 +60,17 @@ impl Flip {
             is_loss_undecided: after.results.is_loss_undecided,
         })
     }
+
+    /// Whether the gain or the price has a count or a duration that can grow with each tick of live
+    /// play.
+    pub fn can_grow(&self) -> bool {
+        let mut effects = self.gain.into_iter().chain(self.price);
+        effects.any(|effect| match effect {
+            Effect::Harm { after, .. } | Effect::FailedSends { after, .. } => after > 0,
+            Effect::Service { after, .. } => matches!(after, Interruption::Stopped(Some(_))),
+            Effect::Leader(_) | Effect::Acks(_) | Effect::Copies { .. } => false,
+        })
+    }
 }
 
 /// Orders settings that differ in one toggle.

@@ -1,16 +1,16 @@
 //! The tiles and their cause, in a fixed height. What does not fit is behind one disclosure.
 
-use highwater_i18n::answer::{self, Part};
-use highwater_i18n::{Key, say};
+use highwater_i18n::answer::Part;
+use highwater_i18n::say;
 use leptos::html::Div;
 use leptos::prelude::*;
 use web_sys::Element;
 
 use crate::browser::fit::{fold_last, shrink_to_fit, unfold_all};
-use crate::components::live::{Cause, cause_by_sentence, causes_of_runs, use_present_causes};
-use crate::components::prevention::PreventedByLine;
+use crate::components::live::{cause_by_sentence, use_causes};
 use crate::components::remark::SettingChangeRemark;
-use crate::components::verdict::{FullVerdict, Tile, TileView};
+use crate::components::verdict::full::FullVerdict;
+use crate::components::verdict::tiles::{Tile, TileView};
 use crate::i18n::use_text;
 use crate::store::use_lab;
 
@@ -24,24 +24,15 @@ const FOLDING_ORDER: [&str; 4] = [
 
 #[component]
 pub fn RunningAnswer(
-    /// The sentences that suggest what to try, until the first fault.
-    hints: &'static [Key],
+    /// Whether to say what to try, until the first fault.
+    suggests_fault: bool,
     /// Whether the reader has opened the disclosure.
     is_open: RwSignal<bool>,
 ) -> impl IntoView {
     let lab = use_lab();
     let text = use_text();
-    let tiles = Part::ALL.map(|part| Tile::new(part, Signal::stored(true)));
-    let present_causes = use_present_causes(hints);
-    let causes = Memo::new(move |_| {
-        if lab.is_live.get() {
-            return present_causes.get();
-        }
-        causes_of_runs(lab, |is_b| Cause {
-            words: answer::short_cause(text, lab.result(is_b).answer()),
-            is_counting: false,
-        })
-    });
+    let tiles = Part::ALL.map(|part| Tile::new(part, true));
+    let causes = use_causes(suggests_fault);
 
     let node = NodeRef::<Div>::new();
     let has_folded = RwSignal::new(false);
@@ -95,8 +86,7 @@ pub fn RunningAnswer(
             </p>
             <Show when=move || is_open.get() && !lab.is_live.get()>
                 <SettingChangeRemark />
-                <PreventedByLine />
-                <div class="verdict-full"><FullVerdict /></div>
+                <FullVerdict has_tiles=false />
             </Show>
         </div>
     }

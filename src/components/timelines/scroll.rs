@@ -7,8 +7,6 @@ use web_sys::{DomRect, ScrollIntoViewOptions, ScrollLogicalPosition};
 
 /// The height in px of the sticky headings, which may cover the top of the scrolling area.
 const HEADINGS_HEIGHT: f64 = 80.0;
-/// The gap in px to keep between the current row and the playback bar.
-const PLAYBACK_BAR_MARGIN: f64 = 8.0;
 
 /// Scrolls the first match of a selector to the top, once pending changes have been rendered.
 pub fn to_top(scroller: NodeRef<Div>, selector: &'static str) {
@@ -31,30 +29,6 @@ pub fn reveal_as_last(scroller: NodeRef<Div>, selector: &'static str) {
     scroll_by(scroller, selector, |view, target| {
         let below_headings = target.top() - view.top() - HEADINGS_HEIGHT;
         (target.bottom() - view.bottom()).ceil().min(below_headings)
-    });
-}
-
-/// Scrolls the page down until the first match of a selector is above the playback bar, or its top
-/// reaches the top of the window. Call it after [`reveal`].
-///
-/// Does nothing on a page without that bar, or while the focus is in the cluster view.
-pub fn reveal_above_playback_bar(scroller: NodeRef<Div>, selector: &'static str) {
-    request_animation_frame(move || {
-        let find = |selector| document().query_selector(selector).ok().flatten();
-        if let Some(bar) = find(".lab-playback > *")
-            && find(".cluster-view:focus-within").is_none()
-            && let Some(scroller) = scroller.try_get_untracked().flatten()
-            && let Ok(Some(target)) = scroller.query_selector(selector)
-        {
-            let target = target.get_bounding_client_rect();
-            let covered = target.bottom() - bar.get_bounding_client_rect().top();
-            let down = if covered > 0.0 {
-                covered + PLAYBACK_BAR_MARGIN
-            } else {
-                0.0
-            };
-            window().scroll_by_with_x_and_y(0.0, down.min(target.top()));
-        }
     });
 }
 

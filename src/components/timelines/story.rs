@@ -31,6 +31,7 @@ use row::{FoldedRowsLine, SceneRow};
 const PHONE_WIDTH: u32 = 560;
 /// With more broker columns than this, CSS may put a scene's title on a line of its own.
 const MAX_LOGS_BESIDE_TITLE: usize = 4;
+const LAST_ROW: &str = ".st-row:last-of-type";
 
 /// The signals that the Story view shares with its rows.
 #[derive(Clone, Copy)]
@@ -144,6 +145,8 @@ pub fn StoryView(
     options: Memo<TimelineOptions>,
     /// Whether to hide the less important rows until the story fits the height that CSS allows.
     compact: Signal<bool>,
+    /// Folds the legend, and opens at the playhead's row even at the end of the run.
+    is_in_lab: bool,
 ) -> impl IntoView {
     let text = use_text();
     let scroller = NodeRef::<Div>::new();
@@ -154,14 +157,15 @@ pub fn StoryView(
 
     play_by_event_while_expanded(state);
     follow_playhead(state, scroller);
-    reveal_deciding_row(state, scroller);
+    reveal_first_row(state, scroller, if is_in_lab { LAST_ROW } else { "[data-deciding]" });
 
     let count = Memo::new(move |_| story.read().rows.len());
     let layout =
         Memo::new(move |_| RowLayout::new(&story.read(), options.read().panels, state.width.get()));
     let logs_title = Memo::new(move |_| story.read().logs_title.clone());
     let is_folded = move |index| state.folding.is_folded(index);
-    let legend = Memo::new(move |_| story.read().legend(text, state.panels.get(), &is_folded));
+    let entries = Memo::new(move |_| story.read().legend(text, state.panels.get(), &is_folded));
+    let legend = view! { <Legend entries is_main=true /> };
 
     view! {
         <div
@@ -191,7 +195,13 @@ pub fn StoryView(
                 <FoldedRowsLine state index=count />
             </div>
         </div>
-        <Legend entries=legend is_main=true />
+        {if is_in_lab {
+            view! {
+                <details class="st-legend"><summary>{say!(text, MarkLegend)}</summary>{legend}</details>
+            }.into_any()
+        } else {
+            legend.into_any()
+        }}
     }
 }
 
@@ -227,9 +237,8 @@ fn play_by_event_while_expanded(state: StoryState) {
     });
 }
 
-/// Scrolls to the row that decides the result when the run changes, unless the user is following
-/// another row.
-fn reveal_deciding_row(state: StoryState, scroller: NodeRef<Div>) {
+/// Scrolls to `row` when the run changes, unless the user is following another.
+fn reveal_first_row(state: StoryState, scroller: NodeRef<Div>, row: &'static str) {
     let is_wide = Memo::new(move |_| state.width.get() > PHONE_WIDTH);
     Effect::new(move || {
         state.story.track();
@@ -238,7 +247,7 @@ fn reveal_deciding_row(state: StoryState, scroller: NodeRef<Div>) {
             .get_untracked()
             .or(state.opened.get_untracked());
         if is_wide.get() && followed.is_none() {
-            scroll::reveal_as_last(scroller, "[data-deciding]");
+            scroll::reveal_as_last(scroller, row);
         }
     });
 }
@@ -250,18 +259,13 @@ fn follow_playhead(state: StoryState, scroller: NodeRef<Div>) {
         let playing = state.lab.playing.get();
         let row = match state.current.get() {
             Some(_) => Some(".st-row[aria-current]"),
-            None => (was_playing == Some(true)).then_some(".st-row:last-of-type"),
+            None => (was_playing == Some(true)).then_some(LAST_ROW),
         };
 
         if let Some(row) = row
             && state.opened.get_untracked().is_none()
         {
             scroll::reveal(scroller, row);
-            // Do not scroll the page on the effect's first run, so that a newly loaded page stays
-            // at its top.
-            if playing || was_playing.is_some() {
-                scroll::reveal_above_playback_bar(scroller, row);
-            }
         }
         playing
     });

@@ -4,7 +4,8 @@ use highwater_i18n::say;
 use leptos::prelude::*;
 
 use crate::browser::scroll;
-use crate::components::playback::{CaptionView, PlaybackControls, use_frame_loop};
+use crate::components::playback::caption::CaptionView;
+use crate::components::playback::{PlaybackControls, use_frame_loop};
 use crate::i18n::use_text;
 use crate::store::use_lab;
 
@@ -42,7 +43,7 @@ pub fn MoreSection(#[prop(optional)] open: bool, children: Children) -> impl Int
             <summary on:click=reveal>{say!(text, LessonMore)}</summary>
             {cfg!(target_arch = "wasm32").then(|| view! {
                 <div class="player" role="group" aria-label=say!(text, PlayerName)>
-                    <PlaybackControls space_key=false />
+                    <PlaybackControls />
                 </div>
             })}
             {children()}

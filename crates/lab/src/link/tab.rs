@@ -11,19 +11,17 @@ pub enum DetailView {
     Matrix,
 }
 
-/// A tab that a link opens. The `view` parameter selects Timelines and Messages, which widgets have
+/// A tab that a link opens. It covers the panel of the `view` parameter, which widgets have
 /// too.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LinkedTab {
-    Cluster,
     Script,
     /// `None` is the first view that the run has.
     Details(Option<DetailView>),
 }
 
 impl LinkedTab {
-    pub(super) const ALL: [LinkedTab; 9] = [
-        LinkedTab::Cluster,
+    pub(super) const ALL: [LinkedTab; 8] = [
         LinkedTab::Script,
         LinkedTab::Details(None),
         LinkedTab::Details(Some(DetailView::Difference)),
@@ -37,7 +35,6 @@ impl LinkedTab {
     /// The parameter's value.
     pub(super) fn name(self) -> &'static str {
         match self {
-            LinkedTab::Cluster => "cluster",
             LinkedTab::Script => "script",
             LinkedTab::Details(None) => "details",
             LinkedTab::Details(Some(DetailView::Difference)) => "difference",

@@ -158,6 +158,8 @@ fn apply(view: &mut View, name: &str, given: &str) -> Result<(), Expected> {
                 .into_iter()
                 .find(|timeline_view| timeline_view.name() == value);
         }
+        // The cluster is always on screen.
+        "tab" if value == "cluster" => {}
         "tab" => {
             view.tab = LinkedTab::ALL.into_iter().find(|tab| tab.name() == value);
             if view.tab.is_none() {

@@ -77,7 +77,11 @@ pub fn name(text: &Text, session: &Session) -> String {
     } else if scenario.title.is_empty()
         || script_with_same_title(session).is_some_and(|script| !has_same_steps(script, scenario))
     {
-        say!(text, Untitled)
+        if scenario.has_traffic() {
+            say!(text, UntitledRunning)
+        } else {
+            say!(text, Untitled)
+        }
     } else {
         scenario.title.clone()
     }

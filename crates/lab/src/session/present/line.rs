@@ -48,6 +48,12 @@ impl Present<'_> {
         text.sentences(sentences)
     }
 
+    /// Whether a count in the [cause](Present::cause) grows with every send.
+    pub fn is_counting(self) -> bool {
+        let faults = self.harmless_faults();
+        faults.is_some_and(|faults| !faults.followers.is_empty())
+    }
+
     /// Whether nothing has gone wrong yet. A view with buttons then suggests a fault to try.
     pub fn is_before_any_fault(self) -> bool {
         let index = self.result.index();
@@ -57,16 +63,6 @@ impl Present<'_> {
             (has_fault || status.controller_down).then_some(())
         });
         faults.is_empty() && self.is_running()
-    }
-
-    /// Suggests how to lose records: stall the follower that the controller would elect, and crash
-    /// the leader. `None` without such a follower.
-    pub fn suggest_loss(self) -> Option<String> {
-        let partition = &self.result.index().at(self.instant.at).partition;
-        let mut replicas = partition.replicas.iter().copied();
-        let broker =
-            replicas.find(|id| partition.isr.contains(*id) && partition.leader != Some(*id))?;
-        Some(say!(self.text, LiveTryLoss, broker))
     }
 
     /// The sentences of up to `count` losses, the latest last.

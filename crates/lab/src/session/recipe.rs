@@ -1,0 +1,50 @@
+//! Leads a newcomer through a loss in live play: set `acks` to 1, stall a follower, crash the
+//! leader, and set `acks` to all. The next step follows from the present, so nothing is stored.
+
+use highwater_core::kafka::ids::EventId;
+use highwater_core::kafka::settings::Acks;
+use highwater_i18n::{Text, say};
+use highwater_summary::ReplicaRole;
+
+use super::Session;
+use super::present::Present;
+
+impl Session {
+    /// What to try next. `None` outside live play, in a comparison, or if no step applies.
+    pub fn hint(&self, text: &Text) -> Option<String> {
+        let now = self.present()?;
+        if self.compared.is_some() || !self.errors.is_empty() {
+            return None;
+        }
+        if self.has_traffic_ended() {
+            return Some(say!(text, NowTrafficEnded));
+        }
+
+        let result = &self.result;
+        let acks = self.scenario.settings.acks;
+        let events = result.run.events_before(now) as u32;
+        if result.summary.losses.count_before(EventId(events)) > 0 {
+            return (acks != Acks::All).then(|| say!(text, RecipeRaiseAcks));
+        }
+
+        // Stall the follower that the controller would elect.
+        let status = result.index().status_after_events(events);
+        let leader = status.partition.leader?;
+        let mut replicas = status.partition.replicas.iter().copied();
+        let successor = replicas.find(|id| status.role_of(*id) == ReplicaRole::InSync)?;
+        if status.fault_of(leader).is_some() || !self.is_sending() {
+            return None;
+        }
+
+        if acks != Acks::Leader {
+            let is_healthy = Present::new(text, result, now).is_before_any_fault();
+            let first_steps = [say!(text, LiveTryFault), say!(text, RecipeLowerAcks)];
+            is_healthy.then(|| text.sentences(first_steps))
+        } else if status.paused.contains(successor) {
+            Some(say!(text, RecipeCrash, broker = leader))
+        } else {
+            let is_healthy = status.fault_of(successor).is_none();
+            is_healthy.then(|| say!(text, RecipeStall, broker = successor))
+        }
+    }
+}

@@ -1,0 +1,73 @@
+//! The full verdict: the four tiles, the whole cause, every fix and the notes.
+
+use highwater_diagram::with_non_breaking_durations;
+use highwater_i18n::headline;
+use highwater_i18n::warnings::WarningSeverity;
+use highwater_lab::session::present::Present;
+use leptos::prelude::*;
+
+use super::tiles::AnswerTiles;
+use crate::components::live::AnswerLater;
+use crate::components::playback::caption::name_differing_runs;
+use crate::components::prevention::PreventedByLine;
+use crate::components::run_warnings::RunWarnings;
+use crate::i18n::use_text;
+use crate::store::use_lab;
+
+/// During live play, it has the tiles and the cause of the present.
+#[component]
+pub fn FullVerdict(
+    /// False where the tiles are already on screen.
+    #[prop(default = true)]
+    has_tiles: bool,
+) -> impl IntoView {
+    let lab = use_lab();
+    let text = use_text();
+    let has_errors = lab.select(|session| !session.errors().is_empty());
+
+    let present_cause = Memo::new(move |_| {
+        let now = lab.present.get()?;
+        let cause = |is_b| Some(Present::new(text, &lab.result(is_b), now).cause());
+        name_differing_runs(text, lab, cause).map(|it| with_non_breaking_durations(&it))
+    });
+    let of_present = move || view! { <p>{present_cause}</p><AnswerLater /> };
+
+    view! {
+        {has_tiles.then(AnswerTiles)}
+        <div class="verdict-full" hidden=has_errors>
+            <Show when=move || !lab.is_live.get() fallback=of_present>
+                <Findings />
+                <PreventedByLine />
+            </Show>
+            <RunWarnings only=WarningSeverity::Note />
+        </div>
+    }
+}
+
+/// Every finding of run A, and of run B during a comparison.
+#[component]
+pub fn Findings() -> impl IntoView {
+    let lab = use_lab();
+    let text = use_text();
+
+    let verdict = move |is_b: bool| {
+        let headline = headline::full_verdict(text, lab.result(is_b).answer());
+        let letter = lab
+            .run_b
+            .read()
+            .is_some()
+            .then_some(if is_b { "B" } else { "A" });
+        view! {
+            <p>
+                {letter.map(|letter| view! { <b class="run-letter">{letter}</b>" " })}
+                <strong>{with_non_breaking_durations(&headline.title)}</strong>" "
+                {with_non_breaking_durations(&text.sentences(headline.details))}
+            </p>
+        }
+    };
+
+    view! {
+        {move || verdict(false)}
+        {move || lab.run_b.read().is_some().then(|| verdict(true))}
+    }
+}
