@@ -3,8 +3,8 @@
 use highwater_diagram::with_non_breaking_durations;
 use highwater_i18n::answer::{Part, short_cause};
 use highwater_i18n::say;
-use highwater_lab::session::present::Present;
 use highwater_lab::session::Session;
+use highwater_lab::session::present::Present;
 use leptos::html::Div;
 use leptos::prelude::*;
 
@@ -67,7 +67,8 @@ pub fn use_causes(suggests_fault: bool) -> Memo<Vec<CauseOfRun>> {
         if !reply.is_empty() {
             let reply = Cause {
                 words: text.sentences(reply),
-                is_counting: present.is_some() && lab.peek(Session::flip).is_some_and(|it| it.can_grow()),
+                is_counting: present.is_some()
+                    && lab.peek(Session::flip).is_some_and(|it| it.can_grow()),
             };
             return vec![(None, reply)];
         }

@@ -67,7 +67,6 @@ pub fn Playback(
     /// Replaces the caption while it is set.
     #[prop(optional, into)]
     note: MaybeProp<String>,
-
 ) -> impl IntoView {
     let lab = use_lab();
     let text = use_text();
@@ -156,7 +155,11 @@ pub fn StagePlayback() -> impl IntoView {
 
     let time = move || {
         let at = lab.playhead.get().at;
-        if lab.is_live.get() { clock_time(at) } else { millis(at) }
+        if lab.is_live.get() {
+            clock_time(at)
+        } else {
+            millis(at)
+        }
     };
     view! {
         <div class="player player-stage" role="group" aria-label=say!(use_text(), PlayerName)>
@@ -250,8 +253,16 @@ fn step_buttons() -> [impl IntoView; 2] {
         }
     };
     [
-        button(say!(text, PlayerPrevious), PREVIOUS_ICON, Session::previous_button_target),
-        button(say!(text, PlayerNext), NEXT_ICON, Session::next_button_target),
+        button(
+            say!(text, PlayerPrevious),
+            PREVIOUS_ICON,
+            Session::previous_button_target,
+        ),
+        button(
+            say!(text, PlayerNext),
+            NEXT_ICON,
+            Session::next_button_target,
+        ),
     ]
 }
 
@@ -311,4 +322,3 @@ fn Scrubber() -> impl IntoView {
         />
     }
 }
-

@@ -5,8 +5,8 @@ mod answer;
 
 use highwater_diagram::part::Parts;
 use highwater_diagram::view::Panel;
-use highwater_i18n::warnings::WarningSeverity;
 use highwater_i18n::say;
+use highwater_i18n::warnings::WarningSeverity;
 use highwater_lab::controls::{Buttons, Controls};
 use highwater_lab::session::Session;
 use highwater_lab::toggle::Toggle;

@@ -4,6 +4,7 @@
 use highwater_core::kafka::settings::Settings;
 use highwater_i18n::say;
 use highwater_lab::session::Command;
+use highwater_lab::session::run_names::LETTERS;
 use highwater_lab::toggle::{Toggle, value_label};
 use highwater_summary::trial::SettingsChange;
 use leptos::prelude::*;
@@ -25,7 +26,7 @@ pub fn Toggles(
     /// Labels the ELR toggle with words as well as its abbreviation.
     #[prop(optional)]
     in_full: bool,
-    /// Marks the toggles as run A's during a comparison, where run B has none of its own.
+    /// Marks the toggles with their run's letter during a comparison.
     #[prop(optional)]
     names_run: bool,
 ) -> impl IntoView {
@@ -37,7 +38,8 @@ pub fn Toggles(
 
     let lab = use_lab();
     let letter = move || {
-        (names_run && lab.run_b.read().is_some()).then(|| view! { <b class="run-letter">"A"</b> })
+        (names_run && lab.run_b.read().is_some())
+            .then(|| view! { <b class="run-letter">{LETTERS[usize::from(b)]}</b> })
     };
     view! { <div class="toggles">{letter}{controls.collect_view()}</div> }
 }

@@ -9,8 +9,8 @@ mod state;
 mod table;
 
 use highwater_diagram::part::FigurePart;
-use highwater_i18n::warnings::WarningSeverity;
 use highwater_i18n::say;
+use highwater_i18n::warnings::WarningSeverity;
 use highwater_lab::controls::Button;
 use highwater_lab::export::{missing_retries, shared_settings};
 use highwater_lab::figure::{AnswerLength, SceneTitles};

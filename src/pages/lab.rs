@@ -1,9 +1,10 @@
-//! The lab: one scenario with its settings, verdict, cluster and timelines.
+//! The lab: one result and one picture of a scenario.
 //!
-//! `front` is the front page, and `viewport` scrolls to the effect of a click. `style/lab.css` and
-//! `style/phone.css` have the layout.
+//! The `sidebar` has the answer and the toggles, the `stage` has the cluster, and the `panels` are
+//! below both. `address` keeps the history, and `style/lab-screen.css` has the layout.
 
 mod address;
+mod answer;
 mod comparison;
 mod details;
 mod dialog;
@@ -14,38 +15,35 @@ mod keep_sending;
 mod keyboard;
 mod matrix;
 mod notices;
+mod panels;
 mod picker;
 mod recording;
 mod script;
 mod settings;
 mod share;
+mod sidebar;
+mod stage;
 mod state;
-mod toolbar;
-mod viewport;
-mod workspace;
 
-use highwater_i18n::warnings::WarningSeverity;
-use highwater_i18n::{Key, say};
+use highwater_i18n::say;
 use highwater_lab::session::Session;
 use leptos::prelude::*;
 
 use crate::browser::history::Entry;
-use crate::components::clamp::Clamp;
-use crate::components::playback::Playback;
-use crate::components::prevention::PreventedByLine;
-use crate::components::run_warnings::RunWarnings;
-use crate::components::verdict::Verdict;
+use crate::components::playback::StagePlayback;
 use crate::i18n::{Localized, use_language};
 use crate::store::Lab;
+use answer::VerdictDialog;
 use comparison::CompareDialog;
 use front::FrontPage;
 use notices::Notices;
+use panels::Panels;
 use picker::PickerDialog;
 use settings::SettingsDialog;
 use share::LabShareDialog;
+use sidebar::Sidebar;
+use stage::Stage;
 use state::{Modal, Page, use_page};
-use toolbar::Toolbar;
-use workspace::Workspace;
 
 /// Shows the lab or the front page, which share a session that survives a change of language. The
 /// prerendered HTML is always the front page, because there is no query string at build time.
@@ -80,6 +78,7 @@ pub fn LabPage() -> impl IntoView {
         address::autoplay_if_requested(page);
     }
     address::synchronize(page, entry);
+    address::reveal_linked_panel(page);
     share::open_figures(page);
     files::load_recordings(page);
     files::accept_drop_and_paste(page);
@@ -94,27 +93,13 @@ pub fn LabPage() -> impl IntoView {
 
 #[component]
 fn LabLayout() -> impl IntoView {
-    let page = use_page();
     view! {
-        <main
-            id="main"
-            class="lab"
-            class:lab-pair=page.comparing
-            class:lab-empty=move || page.lab.run.read().run.steps.is_empty()
-            class:lab-live=page.lab.is_live
-            tabindex="-1"
-        >
-            <Toolbar />
-            <div class="lab-answer">
-                <Notices />
-                <Clamp>
-                    <Verdict looks_ahead=true hints=&[Key::LiveTryFault, Key::LiveTryLoss] />
-                    <PreventedByLine />
-                    <RunWarnings only=WarningSeverity::Note />
-                </Clamp>
-            </div>
-            <Workspace />
-            <div class="lab-playback"><Playback space_key=true /></div>
+        <main id="main" class="lab" tabindex="-1">
+            <Notices />
+            <div class="lab-top"><Sidebar /><Stage /></div>
+            // The player is outside the stage, so that it can stay in view beside the panels.
+            <StagePlayback />
+            <Panels />
             <Modals />
         </main>
     }
@@ -127,6 +112,7 @@ fn Modals() -> impl IntoView {
         Modal::Picker => view! { <PickerDialog /> }.into_any(),
         Modal::Settings => view! { <SettingsDialog /> }.into_any(),
         Modal::Compare => view! { <CompareDialog /> }.into_any(),
+        Modal::Verdict => view! { <VerdictDialog /> }.into_any(),
         Modal::Share => view! { <LabShareDialog /> }.into_any(),
         Modal::Figure => view! { <LabShareDialog starts_in_builder=true /> }.into_any(),
     };

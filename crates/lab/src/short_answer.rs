@@ -65,7 +65,8 @@ impl ShortAnswer {
 
         // A figure has no control for the hint to send a record.
         let own = session.result();
-        let has_reason = session.compared().is_none() && own.answer().reasons != [Finding::SendHint];
+        let has_reason =
+            session.compared().is_none() && own.answer().reasons != [Finding::SendHint];
         let reason = if has_reason {
             reason(&naming(own), session, 1)
         } else {
@@ -119,9 +120,9 @@ fn headline(text: &Text, tile: &PartText, part: Part) -> String {
     }
 
     // "m2" is a name.
-    let is_name = value.strip_prefix('m').is_some_and(|rest| {
-        rest.starts_with(|next: char| next.is_ascii_digit())
-    });
+    let is_name = value
+        .strip_prefix('m')
+        .is_some_and(|rest| rest.starts_with(|next: char| next.is_ascii_digit()));
     match part {
         Part::Data if is_name => value.clone(),
         Part::Data => say!(text, AnswerHeadline, value),
@@ -185,6 +186,8 @@ fn is_counting(text: &Text, session: &Session) -> bool {
     };
     match session.flip() {
         Some(flip) => flip.can_grow(),
-        None => session.runs().any(|run| Present::new(text, run, now).is_counting()),
+        None => session
+            .runs()
+            .any(|run| Present::new(text, run, now).is_counting()),
     }
 }

@@ -157,7 +157,15 @@ pub fn StoryView(
 
     play_by_event_while_expanded(state);
     follow_playhead(state, scroller);
-    reveal_first_row(state, scroller, if is_in_lab { LAST_ROW } else { "[data-deciding]" });
+    reveal_first_row(
+        state,
+        scroller,
+        if is_in_lab {
+            LAST_ROW
+        } else {
+            "[data-deciding]"
+        },
+    );
 
     let count = Memo::new(move |_| story.read().rows.len());
     let layout =

@@ -5,6 +5,7 @@
 
 use gloo_timers::callback::Timeout;
 use highwater_core::sim::Instant;
+use highwater_diagram::view::TimelineView;
 use highwater_lab::figure::fragment;
 use highwater_lab::link::{self, LONGEST, RUNNING_CLUSTER_QUERY, View};
 use highwater_lab::session::{Command, Session};
@@ -12,11 +13,13 @@ use highwater_lab::snippet::Draft;
 use leptos::ev;
 use leptos::prelude::*;
 
+use super::panels::{PANELS_SELECTOR, Panel};
 use super::share::with_shown_draft;
 use super::state::Page;
 use crate::browser::history::{self, Entry};
 use crate::browser::observe::on_window;
-use crate::browser::root::{prefers_reduced_motion, query};
+use crate::browser::root::{matches_media, prefers_reduced_motion, query};
+use crate::browser::scroll;
 use crate::i18n::use_language;
 use crate::route::AUTOPLAY_FRAGMENT;
 
@@ -26,6 +29,9 @@ const THROTTLE_MS: u32 = 350;
 /// Ends an address that lacks the script. With the front page's own address, a click on the logo
 /// would replace the entry that holds the script.
 const UNLINKED_FRAGMENT: &str = "#not-in-link";
+
+/// The breakpoint of `style/lab-screen.css`.
+const ONE_COLUMN: &str = "(width < 1000px)";
 
 /// The address without its query and fragment.
 pub fn base() -> String {
@@ -39,7 +45,7 @@ pub fn link(page: Page, session: &Session) -> String {
 
 fn with_tab_and_language(page: Page, view: View) -> String {
     link::write(&View {
-        tab: untrack(|| page.linked_tab()),
+        tab: page.tab.get_untracked(),
         language: Some(page.text().locale().tag().to_owned()),
         ..view
     })
@@ -87,6 +93,21 @@ pub fn autoplay_if_requested(page: Page) {
     });
 }
 
+/// In one column, the panels are below the first screen. A link that names a tab, or another view
+/// than Charts, scrolls to it.
+pub fn reveal_linked_panel(page: Page) {
+    let view = page.lab.peek(|session| session.timeline_view);
+    let is_named = match page.panel.get_untracked() {
+        Panel::Timeline(_) => view.is_some_and(|view| view != TimelineView::Charts),
+        Panel::Messages | Panel::Script | Panel::Details => true,
+    };
+    Effect::new(move || {
+        if is_named && matches_media(ONE_COLUMN) {
+            request_animation_frame(|| scroll::to_each(&[PANELS_SELECTOR]));
+        }
+    });
+}
+
 /// Writes the session to the history and the address bar, and reopens it on Back or Forward.
 /// `entry` is the one that the session was opened from.
 pub fn synchronize(page: Page, entry: Entry) {
@@ -128,7 +149,7 @@ pub fn synchronize(page: Page, entry: Entry) {
                 lab.script.get(),
                 lab.run_b.get(),
                 page.figure.get(),
-                page.linked_tab(),
+                page.tab.get(),
                 language.text(),
             )
         },

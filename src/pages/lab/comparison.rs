@@ -13,18 +13,19 @@ use highwater_summary::trial::SettingsChange;
 use leptos::prelude::*;
 
 use super::dialog::Dialog;
-use super::state::{Modal, Page, Tab, use_page};
+use super::state::{Modal, Page, use_page};
 use crate::browser::focus;
-use crate::components::run_key::RunKey;
 use crate::i18n::use_text;
+
+pub const CLOSE_B_ID: &str = "close-b";
 
 /// Runs B with these settings and shows both runs at their first difference.
 pub fn compare(page: Page, settings: SettingsChange) {
     page.lab.dispatch(Command::StartComparison(settings));
     page.modal.set(None);
-    if page.tab.get_untracked() != Tab::Messages {
-        page.select_tab(Tab::Timelines);
-    }
+    page.tab.set(None);
+    // The button that opened the dialog is gone.
+    focus::after_render(CLOSE_B_ID);
 }
 
 #[component]
@@ -144,46 +145,21 @@ fn TimeoutComparisonRows() -> impl IntoView {
 }
 
 #[component]
-fn CommandButton(command: Command, label: Key) -> impl IntoView {
+pub fn CommandButton(command: Command, label: Key) -> impl IntoView {
     let page = use_page();
     let text = use_text();
     let click = move |_| {
         match command {
             Command::CloseB => focus::after_render(Modal::Compare.button_id()),
             Command::FirstDifference | Command::NextDifference => {
-                page.select_tab_and_scroll(Tab::Timelines);
-                focus::after_render(Tab::Timelines.button_id());
+                page.tab.set(None);
+                focus::after_render(page.panel.get_untracked().tab_id());
             }
             _ => {}
         }
         page.lab.dispatch(command.clone());
     };
     view! { <button type="button" class="btn" on:click=click>{text.fill(label, &[])}</button> }
-}
-
-#[component]
-pub fn ComparisonActions() -> impl IntoView {
-    view! {
-        <div class="lab-actions lab-actions-b">
-            <CommandButton command=Command::Swap label=Key::Swap />
-            <CommandButton command=Command::CloseB label=Key::CloseB />
-        </div>
-    }
-}
-
-/// Names runs A and B if they differ in a setting that has no toggle.
-#[component]
-pub fn OtherDifferences() -> impl IntoView {
-    let lab = use_page().lab;
-    let is_needed = move || {
-        lab.run_b.get().is_some_and(|b| {
-            let changed = b.changed_settings(&lab.run.get().script);
-            changed
-                .iter()
-                .any(|(name, ..)| Toggle::from_name(name).is_none())
-        })
-    };
-    view! { <Show when=is_needed><RunKey /></Show> }
 }
 
 /// Shows where and why runs A and B first differ.

@@ -2,7 +2,7 @@
 //! and the inspector.
 
 use highwater_i18n::{Key, say};
-use highwater_lab::link::DetailView;
+use highwater_lab::link::{DetailView, LinkedTab};
 use leptos::prelude::*;
 
 use super::comparison::Difference;
@@ -44,12 +44,12 @@ pub fn DetailsTab() -> impl IntoView {
 
     let shown = Memo::new(move |_| {
         let options = options.read();
-        let chosen = page.detail.get();
-        let index = options.iter().position(|(view, _)| Some(*view) == chosen);
+        let is_chosen = |view| page.tab.get() == Some(LinkedTab::Details(Some(view)));
+        let index = options.iter().position(|(view, _)| is_chosen(*view));
         let (view, _) = options[index.unwrap_or(0)];
         view
     });
-    let on_change = Callback::new(move |view| page.detail.set(Some(view)));
+    let on_change = Callback::new(move |view| page.tab.set(Some(LinkedTab::Details(Some(view)))));
 
     let content = move || match shown.get() {
         DetailView::Difference

@@ -14,7 +14,7 @@ use web_sys::HtmlInputElement;
 
 use super::keyboard::is_typing;
 use super::script::EDITOR_ID;
-use super::state::{Page, Tab, use_page};
+use super::state::{Page, use_page};
 use crate::browser::download;
 use crate::browser::observe::on_window;
 use crate::i18n::use_text;
@@ -156,7 +156,7 @@ fn open_or_show_error(page: Page, name: &str, content: &str, opened: Result<Comm
 
     page.set_error(open_file::warning(page.text(), content));
     if page.lab.peek(|session| !session.errors().is_empty()) {
-        page.select_tab_and_scroll(Tab::Script);
+        page.reveal_script();
     }
 }
 

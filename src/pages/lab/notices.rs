@@ -1,21 +1,19 @@
-//! Errors and warnings, above the verdict where they are always in view.
+//! The errors of a link, a file, a command or the script, above everything else.
 
 use highwater_i18n::mistake::with_suggestion;
 use highwater_i18n::say;
-use highwater_i18n::warnings::WarningSeverity;
 use highwater_lab::link::{self, LONGEST, LinkError};
 use highwater_lab::session::link::Opened;
 use highwater_lab::session::state::CommandError;
-use highwater_lab::session::{Command, library, naming};
+use highwater_lab::session::{Command, library};
 use leptos::prelude::*;
 
 use super::address;
 use super::files::SaveScriptButton;
+use super::panels::Panel;
 use super::script::ScriptErrors;
-use super::share::FigureNotice;
-use super::state::{Modal, Tab, use_page};
+use super::state::{Modal, use_page};
 use crate::components::copy_button::CopyButton;
-use crate::components::run_warnings::RunWarnings;
 use crate::i18n::use_text;
 use crate::route::Route;
 
@@ -83,19 +81,14 @@ pub fn Notices() -> impl IntoView {
 
     view! {
         <div class="lab-notices">
-            <FigureNotice />
             {open_error}
             {rejected}
             {move || bad_link.get().map(|opened| view! { <LinkErrors opened /> })}
-            <Show when=move || page.tab.get() != Tab::Script><ScriptErrors /></Show>
+            <Show when=move || page.panel.get() != Panel::Script><ScriptErrors /></Show>
             {oversized}
             <Show when=move || loading.get()>
                 <p class="quiet" role="status">{say!(text, MenuLoading)}</p>
             </Show>
-            <Show when=move || lab.with_content(naming::is_shortened)>
-                <p class="quiet" role="note">{say!(text, ScenarioShortened)}</p>
-            </Show>
-            <RunWarnings only=WarningSeverity::Warning />
         </div>
     }
 }

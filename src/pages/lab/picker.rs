@@ -12,6 +12,7 @@ use leptos::task::spawn_local;
 
 use super::dialog::Dialog;
 use super::files::OpenButton;
+use super::share;
 use super::state::use_page;
 use crate::browser::fetch;
 use crate::i18n::use_text;
@@ -145,7 +146,27 @@ fn FeaturedScenarios() -> impl IntoView {
         title: text.fill(entry.name, &[]),
         about: text.fill(entry.about, &[]),
     });
-    view! { <ul>{items.map(|item| view! { <PickerItemView item /> }).collect_view()}</ul> }
+    view! { <ul><NewCluster />{items.map(|item| view! { <PickerItemView item /> }).collect_view()}</ul> }
+}
+
+#[component]
+fn NewCluster() -> impl IntoView {
+    let page = use_page();
+    let text = use_text();
+    let start = move |_| {
+        page.lab.dispatch(Command::New);
+        share::discard_draft(page);
+        page.tab.set(None);
+        page.lab.dispatch(Command::ShowMessages(false));
+        page.modal.set(None);
+    };
+    view! {
+        <li>
+            <button type="button" on:click=start>
+                <b>{say!(text, NewButton)}</b>" "<small>{say!(text, NewAbout)}</small>
+            </button>
+        </li>
+    }
 }
 
 /// Example queries, for when a search finds nothing.

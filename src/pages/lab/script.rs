@@ -10,7 +10,7 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlTextAreaElement;
 
 use super::files::{OpenButton, SaveScriptButton};
-use super::state::{Tab, use_page};
+use super::state::use_page;
 use crate::browser::focus;
 use crate::components::copy_button::CopyButton;
 use crate::i18n::use_text;
@@ -90,7 +90,7 @@ fn ErrorItem(error: ScriptError) -> impl IntoView {
     } = ErrorSpan::new(&page.lab.script.get_untracked(), &error);
 
     let select = move |_| {
-        page.select_tab_and_scroll(Tab::Script);
+        page.reveal_script();
         request_animation_frame(move || {
             if let Some(editor) = document().get_element_by_id(EDITOR_ID) {
                 // A text area clamps the range instead of failing.

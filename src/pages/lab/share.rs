@@ -2,14 +2,14 @@
 //! the figures that links and pictures bring to it.
 
 use highwater_i18n::say;
-use highwater_lab::link::{CORRECTIONS, DetailView};
+use highwater_lab::link::{CORRECTIONS, DetailView, LinkedTab};
 use highwater_lab::session::Session;
 use highwater_lab::snippet::{Draft, Drafts, EmbedForm, FigureKind};
 use leptos::prelude::*;
 
 use super::address;
 use super::files::SaveScriptButton;
-use super::state::{Modal, Page, Tab, use_page};
+use super::state::{Modal, Page, use_page};
 use crate::components::share::ShareDialog;
 use crate::components::share::drafts::with_drafts;
 use crate::i18n::use_text;
@@ -46,12 +46,6 @@ pub fn open_figures(page: Page) {
             let locale = page.text().locale();
             Some(drafts.open(&link, &session, locale)?.form.clone())
         });
-        let is_cluster = form
-            .as_ref()
-            .is_some_and(|form| form.kind == FigureKind::Cluster);
-        if is_cluster && page.chosen_tab.get_untracked() == Tab::Timelines {
-            page.chosen_tab.set(Tab::Cluster);
-        }
         page.set_figure(form.map(|form| form.figure));
     });
 }
@@ -82,11 +76,18 @@ pub fn FigureNotice() -> impl IntoView {
             }
         };
 
+        // The lab draws the brokers with their ids.
+        let names = figure.broker_names.iter().map(|(broker, name)| {
+            let sentence = say!(text, CaptionBrokerName, name, broker);
+            say!(text, FullStop, sentence)
+        });
+        let names = text.sentences(names);
+
         Some(view! {
             <div class="lab-row share-opened">
                 <span>
                     <b hidden=figure.caption.is_empty()>{label}</b>" "
-                    {figure.caption.clone()}
+                    {figure.caption.clone()}" "{names}
                 </span>
                 <button
                     type="button"
@@ -111,10 +112,7 @@ pub fn LabShareDialog(#[prop(optional)] starts_in_builder: bool) -> impl IntoVie
     let draft_key = Drafts::key(&session);
 
     let kind = match page.tab.get_untracked() {
-        Tab::Details if page.detail.get_untracked() == Some(DetailView::Matrix) => {
-            FigureKind::Table
-        }
-        Tab::Cluster => FigureKind::Cluster,
+        Some(LinkedTab::Details(Some(DetailView::Matrix))) => FigureKind::Table,
         _ => FigureKind::of(&session),
     };
     let form = EmbedForm::first_choices(&session, kind, text.locale());

@@ -4,48 +4,35 @@ use std::sync::Arc;
 
 use highwater_i18n::Text;
 use highwater_lab::figure::FigureSpec;
-use highwater_lab::link::{DetailView, LinkedTab};
+use highwater_lab::link::{self, LinkedTab};
 use highwater_lab::puzzle;
-use highwater_lab::session::{Command, Session, naming};
+use highwater_lab::session::{Command, Session, naming, views};
 use leptos::prelude::*;
 
+use super::panels::{PANELS_SELECTOR, Panel};
 use crate::browser::{focus, scroll};
 use crate::i18n::{Language, use_language};
 use crate::store::Lab;
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Tab {
-    Cluster,
-    Timelines,
-    Messages,
-    Script,
-    Details,
-}
-
-impl Tab {
-    /// The DOM id of the tab's button.
-    pub fn button_id(self) -> String {
-        format!("tab-{self:?}")
-    }
-}
 
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Modal {
     Picker,
     Settings,
     Compare,
+    Verdict,
     Share,
     /// Share, starting in its figure builder.
     Figure,
 }
 
 impl Modal {
-    /// The id of the toolbar button that opens this dialog.
+    /// The id of the button that opens this dialog.
     pub fn button_id(self) -> &'static str {
         match self {
             Modal::Picker => "open-picker",
             Modal::Settings => "open-settings",
             Modal::Compare => "open-compare",
+            Modal::Verdict => "open-verdict",
             Modal::Share | Modal::Figure => "open-share",
         }
     }
@@ -55,14 +42,11 @@ impl Modal {
 pub struct Page {
     pub lab: Lab,
     language: Language,
-    /// The tab that was last selected, which may no longer be available.
-    pub chosen_tab: RwSignal<Tab>,
-    /// The tab on screen: Messages if the session says so, else `chosen_tab` or Timelines.
-    pub tab: Memo<Tab>,
-    /// The view that the user chose in the Details tab. The tab falls back to its first available
-    /// view.
-    pub detail: RwSignal<Option<DetailView>>,
-    /// Whether run B is open. The views then need the full width, so the cluster becomes a tab.
+    /// The tab that covers the session's view, if there is one.
+    pub tab: RwSignal<Option<LinkedTab>>,
+    /// The panel on screen.
+    pub panel: Memo<Panel>,
+    /// Whether run B is open.
     pub comparing: Memo<bool>,
     /// Whether the history entry asked for the front page. Cleared once the lab is shown, so that
     /// an undo does not switch back.
@@ -100,24 +84,12 @@ impl Page {
             }
         });
 
-        let chosen_tab = RwSignal::new(Tab::Timelines);
-        Effect::watch(
-            move || lab.sending_started.track(),
-            move |(), _, _| {
-                // In a comparison the cluster is a tab, and the user still needs its buttons.
-                if chosen_tab.get_untracked() != Tab::Cluster {
-                    chosen_tab.set(Tab::Timelines);
-                }
-            },
-            false,
-        );
-        // The messages view is part of a link, so the session decides whether it is open.
-        let messages = lab.select(|session| session.messages);
-        let tab = Memo::new(move |_| match chosen_tab.get() {
-            _ if messages.get() => Tab::Messages,
-            Tab::Messages => Tab::Timelines,
-            Tab::Cluster if !comparing.get() => Tab::Timelines,
-            tab => tab,
+        let tab = RwSignal::new(None);
+        let panel = lab.select(move |session| match tab.get() {
+            _ if session.messages => Panel::Messages,
+            Some(LinkedTab::Script) => Panel::Script,
+            Some(LinkedTab::Details(_)) => Panel::Details,
+            None => Panel::Timeline(views::timeline_view(session)),
         });
 
         let modal = RwSignal::new(None);
@@ -137,9 +109,8 @@ impl Page {
         Page {
             lab,
             language,
-            chosen_tab,
             tab,
-            detail: RwSignal::new(None),
+            panel,
             comparing,
             wants_front,
             is_front,
@@ -172,40 +143,33 @@ impl Page {
             .set(figure.map(|figure| (figure, script_id)));
     }
 
-    pub fn select_tab_and_scroll(self, tab: Tab) {
-        self.select_tab(tab);
-        scroll::reveal_unless_passed(".lab-views");
-    }
-
-    /// Opens a tab without scrolling.
-    pub fn select_tab(self, tab: Tab) {
-        self.chosen_tab.set(tab);
-        self.lab
-            .dispatch(Command::ShowMessages(tab == Tab::Messages));
-    }
-
-    /// The tab on screen, as a link names it. Reactive.
-    pub fn linked_tab(self) -> Option<LinkedTab> {
-        match self.tab.get() {
-            Tab::Timelines | Tab::Messages => None,
-            Tab::Cluster => Some(LinkedTab::Cluster),
-            Tab::Script => Some(LinkedTab::Script),
-            Tab::Details => Some(LinkedTab::Details(self.detail.get())),
+    pub fn select(self, panel: Panel) {
+        if self.panel.get_untracked() == panel {
+            return;
         }
+
+        self.tab.set(match panel {
+            Panel::Timeline(_) | Panel::Messages => None,
+            Panel::Script => Some(LinkedTab::Script),
+            Panel::Details => Some(LinkedTab::Details(None)),
+        });
+        if let Panel::Timeline(view) = panel {
+            self.lab.dispatch(Command::SetTimelineView(view));
+        }
+        self.lab
+            .dispatch(Command::ShowMessages(panel == Panel::Messages));
     }
 
-    /// Opens the tab that `link` names, or else the one that its view needs.
+    /// Opens the editor, and scrolls to it.
+    pub fn reveal_script(self) {
+        self.select(Panel::Script);
+        request_animation_frame(|| scroll::to_each(&[PANELS_SELECTOR]));
+    }
+
+    /// Opens the tab that `link` names, unless it asks for Messages.
     pub fn open_tab_of(self, link: &str) {
-        let tab = match highwater_lab::link::read(link).view.tab {
-            None => Tab::Timelines,
-            Some(LinkedTab::Cluster) => Tab::Cluster,
-            Some(LinkedTab::Script) => Tab::Script,
-            Some(LinkedTab::Details(view)) => {
-                self.detail.set(view);
-                Tab::Details
-            }
-        };
-        self.chosen_tab.set(tab);
+        let view = link::read(link).view;
+        self.tab.set(view.tab.filter(|_| !view.messages));
     }
 
     /// The current language's translations, untracked. Call it inside long-lived handlers, because
@@ -220,7 +184,7 @@ fn has_front_scenario(session: &Session) -> bool {
     puzzle::is_open(session) && session.errors().is_empty() && session.compared().is_none()
 }
 
-/// Returns the focus to a dialog's toolbar button when the dialog closes.
+/// Returns the focus to a dialog's button when the dialog closes.
 fn restore_focus_on_close(modal: RwSignal<Option<Modal>>) {
     Effect::watch(
         move || modal.get(),

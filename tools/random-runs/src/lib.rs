@@ -207,7 +207,12 @@ pub const EXPERIMENTS: &[Experiment] = &[
         prevention::check_prevention_advice,
     ),
     experiment("flips", 7, generators::random, findings::flips::check_flips),
-    experiment("flips in incidents", 17, generators::occasional_sends, findings::flips::check_flips),
+    experiment(
+        "flips in incidents",
+        17,
+        generators::occasional_sends,
+        findings::flips::check_flips,
+    ),
     under_traffic("flips under traffic", 13, findings::flips::check_flips),
     experiment("roles", 9, generators::random, views::check_broker_roles),
     experiment(

@@ -19,9 +19,9 @@ use super::messages;
 use super::options::ExportOptions;
 use super::settings::start_warnings;
 use crate::figure::{AnswerLength, FigureSpec, SceneTitles};
-use crate::short_answer::ShortAnswer;
 use crate::session::playback::Progress;
 use crate::session::{RunResult, Session, run_names, views};
+use crate::short_answer::ShortAnswer;
 
 /// The space between the sections of an exported picture, in pixels.
 const GAP: u32 = 12;
@@ -109,7 +109,9 @@ impl<'a> Sections<'a> {
             width,
             ..
         } = *self;
-        let ShortAnswer { results, reason, .. } = ShortAnswer::for_figure(text, session, parts);
+        let ShortAnswer {
+            results, reason, ..
+        } = ShortAnswer::for_figure(text, session, parts);
         let cause = text.sentences(reason);
 
         let mut blocks = Vec::new();
@@ -257,7 +259,13 @@ impl<'a> Sections<'a> {
 }
 
 /// Draws a run's result tiles, their cause, the settings that would prevent it, and any warnings.
-fn draw_outcome_summary(text: &Text, session: &Session, result: &RunResult, has_cause: bool, width: u32) -> Figure {
+fn draw_outcome_summary(
+    text: &Text,
+    session: &Session,
+    result: &RunResult,
+    has_cause: bool,
+    width: u32,
+) -> Figure {
     let parts = Part::ALL.map(|part| answer::format_part(text, result.answer(), part));
     let mut cause = answer::short_cause(text, result.answer());
     // Omit the hint to send a record, because a picture has no controls.

@@ -21,6 +21,7 @@ mod named_settings;
 mod one_account;
 mod playback;
 mod present_cause;
+mod recipe;
 mod record_rows;
 mod scenarios;
 mod stage;

@@ -8,10 +8,10 @@ use super::hosting::{ARCHIVE_FOLDER_NAME, PICTURE_FOLDER_NAME, is_loopback};
 use super::{Embed, FigureKind, Platform};
 use crate::export::shared_settings_for_display;
 use crate::figure::AnswerLength;
-use crate::short_answer::ShortAnswer;
 use crate::link::query;
 use crate::link::widget::{NARROW_BREAKPOINT, caption_lines};
 use crate::session::{Session, run_names};
+use crate::short_answer::ShortAnswer;
 
 /// Returns a path from the site root, such as `gallery/en/ID.svg`. `narrow` selects
 /// `ID-narrow.svg`, the version for phones.
@@ -76,7 +76,9 @@ impl Embed {
         }
 
         let mut answers: Vec<Vec<String>> = if options.figure.answer == AnswerLength::Short {
-            let ShortAnswer { results, reason, .. } = ShortAnswer::for_figure(text, &run, options.figure.parts);
+            let ShortAnswer {
+                results, reason, ..
+            } = ShortAnswer::for_figure(text, &run, options.figure.parts);
             results
                 .into_iter()
                 .map(|(words, _)| [words].into_iter().chain(reason.clone()).collect())

@@ -78,19 +78,29 @@ impl Interruption {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Effect {
     /// The number of records, markers or offsets that suffer `harm`.
-    Harm { harm: Harm, before: u64, after: u64 },
+    Harm {
+        harm: Harm,
+        before: u64,
+        after: u64,
+    },
     Service {
         service: Service,
         before: Interruption,
         after: Interruption,
     },
-    FailedSends { before: u64, after: u64 },
+    FailedSends {
+        before: u64,
+        after: u64,
+    },
     /// Only one run ends with a leader. True if that is the one after the flip.
     Leader(bool),
     /// Only one run has acks, because the other uses `acks=0`. True if that is the one after the flip.
     Acks(bool),
     /// The fewest copies at an ack.
-    Copies { before: usize, after: usize },
+    Copies {
+        before: usize,
+        after: usize,
+    },
 }
 
 impl Effect {

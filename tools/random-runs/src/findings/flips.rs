@@ -96,7 +96,10 @@ pub fn check_flips(case: &Case) -> Result<u64, String> {
 }
 
 fn check(flip: &Flip, before: &Side<'_>, after: &Side<'_>) -> Result<(), &'static str> {
-    if Part::ALL.iter().all(|it| before.tile(*it) == after.tile(*it)) {
+    if Part::ALL
+        .iter()
+        .all(|it| before.tile(*it) == after.tile(*it))
+    {
         return Err("appears although no tile differs");
     }
     for effect in flip.gain.into_iter().chain(flip.price) {

@@ -10,7 +10,8 @@ use crate::short_answer::ShortAnswer;
 use crate::toggle::Toggle;
 
 /// Acks are early, broker 2 stalls, and the leader crashes.
-const INCIDENT: &str = "set client=java acks=1\ntraffic every 500ms for 60s\nat 3.2s pause-fetch 2\nat 7.2s kill 1";
+const INCIDENT: &str =
+    "set client=java acks=1\ntraffic every 500ms for 60s\nat 3.2s pause-fetch 2\nat 7.2s kill 1";
 
 /// Opens a built-in scenario or a script of `tests/flips`.
 fn load(name: &str) -> Session {
@@ -188,10 +189,25 @@ fn zz_sweep() {
     for entry in library::entries() {
         let session = Session::new(entry.id);
         for flipped in Toggle::ALL.into_iter().flat_map(|it| flips(&session, it)) {
-            let differs = highwater_summary::trial::AnswerDiff::new(session.result().answer(), flipped.result().answer()).most_serious_differing_part();
+            let differs = highwater_summary::trial::AnswerDiff::new(
+                session.result().answer(),
+                flipped.result().answer(),
+            )
+            .most_serious_differing_part();
             match flipped.flip() {
-                Some(f) => println!("{} {}: {}", if f.mechanism.is_some() {"OK"} else {"NOMECH"}, entry.id, reply(&flipped)),
-                None if differs.is_some() => println!("NOREPLY {} {differs:?} {:?}", entry.id, flipped.link(None)),
+                Some(f) => println!(
+                    "{} {}: {}",
+                    if f.mechanism.is_some() {
+                        "OK"
+                    } else {
+                        "NOMECH"
+                    },
+                    entry.id,
+                    reply(&flipped)
+                ),
+                None if differs.is_some() => {
+                    println!("NOREPLY {} {differs:?} {:?}", entry.id, flipped.link(None))
+                }
                 None => {}
             }
         }

@@ -34,25 +34,25 @@ fn no_effect(session: &Session) -> Option<Key> {
     }
 }
 
+/// Changes a setting together with one that has no effect, so that the change is no flip.
+fn change_with_another(session: &mut Session, name: &str, value: &str) {
+    let change = [(name, value), ("transaction.timeout.ms", "70000")];
+    session.apply(Command::ChangeSettings(change.into_iter().collect()));
+}
+
 #[test]
 fn the_remark_says_what_became_of_the_record() {
     let text = Text::english();
     let remark = |mut session: Session, name, value| {
-        session.apply(set(name, value));
+        change_with_another(&mut session, name, value);
         match session.reply().remark.as_ref()? {
             ChangeRemark::Prevented(problem, costs) => Some(
                 prevention::describe_prevented_problem(&text, problem, costs),
             ),
-            ChangeRemark::Record(change) => {
-                Some(prevention::describe_record_change(&text, *change))
-            }
-            ChangeRemark::NoEffect(note) => Some(text.fill(note.reason, &[])),
+            _ => None,
         }
     };
     let front = || Session::new("four-toggles");
-    let failover = open(
-        "set client=java acks=1\nat 0 produce\nat 1.4s produce\nat 2.8s kill 1\nat 12.2s produce\nat 13.6s start 1",
-    );
     assert_eq!(remark(front(), "acks", "1"), None);
     assert_eq!(
         [
@@ -60,7 +60,6 @@ fn the_remark_says_what_became_of_the_record() {
             remark(front(), "unclean", "false"),
             remark(front(), "min.insync.replicas", "3"),
             remark(Session::new("gc-pause"), "acks", "all"),
-            remark(failover, "min.insync.replicas", "3"),
         ]
         .map(Option::unwrap_or_default),
         [
@@ -68,8 +67,22 @@ fn the_remark_says_what_became_of_the_record() {
             "m2 is saved. The cost: writes and reads stay stopped.",
             "m2 is refused, not saved. The cost: writes stay stopped.",
             "m2 is still missing, but the producer gets an error.",
-            "The answer is unchanged, but m3 stays hidden for 1.4 s instead of 2 ms."
         ]
+    );
+}
+
+#[test]
+fn a_flip_that_changes_no_result_names_a_record_that_it_affects() {
+    let mut session = open(
+        "set client=java acks=1\nat 0 produce\nat 1.4s produce\nat 2.8s kill 1\nat 12.2s produce\nat 13.6s start 1",
+    );
+    session.apply(set("min.insync.replicas", "3"));
+    let Some(ChangeRemark::Record(change)) = session.reply().remark else {
+        panic!("{:?}", session.reply());
+    };
+    assert_eq!(
+        prevention::describe_record_change(&Text::english(), change),
+        "The answer is unchanged, but m3 stays hidden for 1.4 s instead of 2 ms."
     );
 }
 
@@ -104,7 +117,7 @@ fn the_reply_first_says_whether_an_acked_record_is_lost() {
             "No acked record is lost so far.",
         ),
     ] {
-        session.apply(set(name, value));
+        change_with_another(&mut session, name, value);
         let words = session.reply().loss.map(|it| it.describe(&Text::english()));
         assert_eq!(words.unwrap_or_default(), expected, "{name}={value}");
 
@@ -142,9 +155,11 @@ fn a_listed_change_applies_as_one_edit_and_gives_the_listed_answer() {
         let before = session.result().clone();
         let found = Prevention::of(before.analyzed());
         for remedy in found.into_iter().flat_map(|found| found.remedies) {
+            let is_flip = Toggle::changed_by(&remedy.change).is_some();
             session.apply(Command::ChangeSettings(remedy.change));
             assert!(
-                matches!(&session.reply().remark, Some(ChangeRemark::Prevented(_, costs)) if *costs == remedy.costs)
+                (is_flip && session.flip().is_some_and(|flip| flip.gain.is_some()))
+                    || matches!(&session.reply().remark, Some(ChangeRemark::Prevented(_, costs)) if *costs == remedy.costs)
             );
             let reopened = Session::from_link(&session.link(None));
             assert_eq!(*reopened.result().answer(), remedy.answer, "{}", entry.id);

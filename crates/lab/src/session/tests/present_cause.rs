@@ -279,31 +279,6 @@ fn a_fault_is_suggested_only_before_the_first() {
 }
 
 #[test]
-fn the_suggested_steps_lose_records_and_the_flip_leaves_no_damage() {
-    for (settings, follower, leader) in [("", 2, 1), ("replicas=2,3,1", 3, 2)] {
-        let healthy = incident(settings, "");
-        for text in every_language() {
-            let hint = Present::new(&text, healthy.result(), at(2_000)).suggest_loss();
-            assert!(hint.unwrap().contains(&format!(" {follower}")));
-        }
-
-        let steps = format!("at 3s pause-fetch {follower} / at 7s kill {leader}");
-        let mut session = incident(&format!("acks=1 {settings}"), &steps);
-        assert!(session.result().verdict.acknowledged_lost().count() > 0);
-        session.apply(set("acks", "all"));
-        let result = session.result();
-        assert_eq!(Problem::of(result.answer(), &result.verdict), None);
-    }
-
-    let alone = incident("rf=1 min.isr=1", "");
-    let text = Text::english();
-    assert_eq!(
-        Present::new(&text, alone.result(), at(2_000)).suggest_loss(),
-        None
-    );
-}
-
-#[test]
 fn the_caption_gives_the_latest_step_its_own_time_and_names_a_loss() {
     let text = Text::english();
     let session = incident("acks=1", EARLY_ACKS);

@@ -5,8 +5,8 @@ use highwater_diagram::view::TimelineView;
 use highwater_i18n::every_language;
 
 use super::*;
-use crate::short_answer::ShortAnswer;
 use crate::link::{query, script};
+use crate::short_answer::ShortAnswer;
 
 const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/worked-examples");
 

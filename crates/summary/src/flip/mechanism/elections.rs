@@ -20,7 +20,8 @@ pub(super) fn elected_from_elr(pair: Pair<'_>) -> Option<Mechanism> {
         Some(election) => index.status_after_events(election.event.0),
         None => index.at(pair.loose.now),
     };
-    let is_eligible = status.partition.isr.contains(broker) || status.partition.elr.contains(broker);
+    let is_eligible =
+        status.partition.isr.contains(broker) || status.partition.elr.contains(broker);
     (!is_eligible).then_some(Mechanism::ElectedFromElr(broker))
 }
 

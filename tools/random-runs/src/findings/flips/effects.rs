@@ -74,7 +74,8 @@ fn has_harm(side: &Side<'_>, harm: Harm, count: u64) -> bool {
         Harm::Lost if side.result.run.scenario.start.is_none() => {
             let acked = history.acks.iter().flat_map(|ack| ack.records.clone());
             let acked: BTreeSet<u64> = acked.collect();
-            let missing = |all: &BTreeSet<u64>| all.iter().filter(|it| copies_of(**it) == 0).count();
+            let missing =
+                |all: &BTreeSet<u64>| all.iter().filter(|it| copies_of(**it) == 0).count();
             (missing(&acked)..=missing(&sent)).contains(&(count as usize))
         }
         Harm::Duplicated => sent.iter().filter(|it| copies_of(**it) > 1).count() as u64 >= count,
@@ -127,7 +128,9 @@ pub(super) fn failed_records(side: &Side<'_>) -> u64 {
             _ => continue,
         };
     }
-    let records = failed.iter().flat_map(|it| side.history.sends[it].0.clone());
+    let records = failed
+        .iter()
+        .flat_map(|it| side.history.sends[it].0.clone());
     records.collect::<BTreeSet<u64>>().len() as u64
 }
 

@@ -11,11 +11,17 @@ use crate::findings::history::Change;
 
 pub(super) fn holds(mechanism: &Mechanism, strict: &Side<'_>, loose: &Side<'_>) -> bool {
     let [own, other] = [strict, loose].map(|it| &it.result.run.scenario.settings);
-    let has_retried = || has(strict, |it| matches!(it, EventKind::ProduceSent { attempt: 2.., .. }));
+    let has_retried = || {
+        has(strict, |it| {
+            matches!(it, EventKind::ProduceSent { attempt: 2.., .. })
+        })
+    };
     let has_failed = || failed_records(strict) > 0;
     let is_between = |size: usize| {
         (other.min_insync_replicas..own.min_insync_replicas).contains(&(size as u32))
-            && [strict, loose].iter().any(|it| had_isr(it, |isr| isr == size))
+            && [strict, loose]
+                .iter()
+                .any(|it| had_isr(it, |isr| isr == size))
     };
 
     match *mechanism {
@@ -36,7 +42,9 @@ pub(super) fn holds(mechanism: &Mechanism, strict: &Side<'_>, loose: &Side<'_>) 
                     None => true,
                 }
         }
-        Mechanism::Idempotence => own.acks == Acks::All && own.idempotence && other.acks != own.acks,
+        Mechanism::Idempotence => {
+            own.acks == Acks::All && own.idempotence && other.acks != own.acks
+        }
         Mechanism::Retries => other.acks == Acks::None && has_retried(),
         Mechanism::RefusesBelowMinIsr => {
             let configured = strict.result.script.settings().min_insync_replicas as usize;
@@ -45,8 +53,10 @@ pub(super) fn holds(mechanism: &Mechanism, strict: &Side<'_>, loose: &Side<'_>) 
         }
         Mechanism::WaitsForFollowers(ref brokers) => {
             let is_parked = has(strict, |it| matches!(it, EventKind::ProduceParked { .. }));
-            let is_replica = |id| strict.result.run.scenario.all_replicas().contains(id);
-            own.acks == Acks::All && (is_parked || is_idle(strict)) && brokers.iter().all(is_replica)
+            let is_replica = |id| strict.result.run.scenario.all_replicas().contains(&id);
+            own.acks == Acks::All
+                && (is_parked || is_idle(strict))
+                && brokers.iter().all(is_replica)
         }
         Mechanism::TooFewToAck(size) => {
             let mut sends = strict.history.sends.values();
@@ -63,7 +73,9 @@ pub(super) fn holds(mechanism: &Mechanism, strict: &Side<'_>, loose: &Side<'_>) 
             elections_of(loose, broker, Election::FromIsr).any(|election| {
                 let earlier = loose.history.before(election.event.id).iter();
                 let mut stops = earlier.filter_map(|event| match event.kind {
-                    EventKind::BrokerStopped { broker: id, how, .. } if id == broker => Some(how),
+                    EventKind::BrokerStopped {
+                        broker: id, how, ..
+                    } if id == broker => Some(how),
                     _ => None,
                 });
                 let is_down_from_start = loose.result.run.scenario.start.is_some();
@@ -105,6 +117,8 @@ fn elections_of<'a>(
 
 /// Whether `broker` leads in `side` at the time of the other run's `election`.
 fn leads_at(side: &Side<'_>, broker: BrokerId, election: &Change<'_>) -> bool {
-    let last = changes(side).filter(|it| it.event.at <= election.event.at).last();
+    let last = changes(side)
+        .filter(|it| it.event.at <= election.event.at)
+        .last();
     last.is_some_and(|change| change.after.leader == Some(broker))
 }

@@ -1,0 +1,66 @@
+//! The left column: the scenario's name, the answer, the toggles and the main actions.
+
+use highwater_i18n::{Key, say};
+use highwater_lab::session::{Command, naming, run_names};
+use leptos::prelude::*;
+
+use super::answer::Answer;
+use super::comparison::{CLOSE_B_ID, CommandButton};
+use super::state::{Modal, use_page};
+use crate::components::toggles::Toggles;
+use crate::i18n::use_text;
+
+#[component]
+pub fn Sidebar() -> impl IntoView {
+    let page = use_page();
+    let text = use_text();
+    let lab = page.lab;
+    let comparing = move || page.comparing.get();
+
+    let name = Memo::new(move |_| {
+        let release = lab.with_content(|session| run_names::shared_release(session.runs()));
+        match release.and_then(naming::non_default_release_name) {
+            Some(release) => format!("{release} · {}", page.name.get()),
+            None => page.name.get(),
+        }
+    });
+    let compare = move || {
+        view! { <ModalButton modal=Modal::Compare>{say!(text, CompareButton)}</ModalButton> }
+    };
+
+    view! {
+        <div class="lab-sidebar">
+            <h1 title=name>
+                <ModalButton modal=Modal::Picker class="lab-name"><span>{name}</span></ModalButton>
+            </h1>
+            <Answer />
+            <div class="toggle-rows" class:toggle-rows-pair=comparing>
+                <Toggles names_run=true />
+                <Show when=comparing><Toggles b=true names_run=true /></Show>
+            </div>
+            <div class="lab-actions">
+                <ModalButton modal=Modal::Settings>{say!(text, SettingsMore)}</ModalButton>
+                <Show when=comparing fallback=compare>
+                    <CommandButton command=Command::CloseB label=Key::CloseB attr:id=CLOSE_B_ID />
+                    <CommandButton command=Command::Swap label=Key::Swap />
+                </Show>
+                <ModalButton modal=Modal::Share>{say!(text, ShareButton)}</ModalButton>
+            </div>
+        </div>
+    }
+}
+
+#[component]
+pub fn ModalButton(
+    modal: Modal,
+    #[prop(default = "btn")] class: &'static str,
+    children: Children,
+) -> impl IntoView {
+    let page = use_page();
+    let open = move |_| page.modal.set(Some(modal));
+    view! {
+        <button type="button" class=class id=modal.button_id() aria-haspopup="dialog" on:click=open>
+            {children()}
+        </button>
+    }
+}
