@@ -55,9 +55,7 @@ fn initial_locale(route: &Route) -> Locale {
     let from_url = if route.has_language_folder() {
         root::attribute("lang")
     } else {
-        highwater_lab::link::read(&location().search().unwrap_or_default())
-            .view
-            .language
+        highwater_lab::link::language(&root::query())
     };
     let stored = if *route == Route::Embed {
         None

@@ -18,7 +18,8 @@ const DRAFT_STORAGE_KEY: &str = "highwater.import.draft";
 const STORAGE_FAILED_FRAGMENT: &str = "#paste-again";
 
 /// If `text` is Kafka tool output or a config file, opens it in "My cluster" and returns true.
-pub fn open_if_kafka_text(text: &str, locale: Locale) -> bool {
+/// With `replaces_entry`, Back skips the current page.
+pub fn open_if_kafka_text(text: &str, locale: Locale, replaces_entry: bool) -> bool {
     if !highwater_import::looks_like_kafka_text(text) {
         return false;
     }
@@ -28,9 +29,12 @@ pub fn open_if_kafka_text(text: &str, locale: Locale) -> bool {
     } else {
         STORAGE_FAILED_FRAGMENT
     };
-    location()
-        .assign(&(root::route().href(&Route::Import, locale) + fragment))
-        .is_ok()
+    let url = root::route().href(&Route::Import, locale) + fragment;
+    if replaces_entry {
+        location().replace(&url).is_ok()
+    } else {
+        location().assign(&url).is_ok()
+    }
 }
 
 /// Removes and returns the text that the lab stored.

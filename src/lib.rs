@@ -7,6 +7,7 @@ pub mod browser;
 pub mod components;
 pub mod i18n;
 pub mod import_handover;
+pub mod lab_handover;
 pub mod pages;
 pub mod recordings;
 pub mod route;

@@ -4,14 +4,16 @@
 use highwater_i18n::Locale;
 use highwater_lab::link::RUNNING_CLUSTER_QUERY;
 
-/// A URL fragment that makes the lab play its run once when it opens. The next URL update removes
-/// it.
+/// A URL fragment that makes the lab or the front page play its run once when it opens. The next
+/// URL update removes it.
 pub const AUTOPLAY_FRAGMENT: &str = "#autoplay";
 
 /// A page of the site.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Route {
-    /// The lab, which also serves the front page.
+    /// The front page.
+    Front,
+    /// The lab. It shares the front page's file, and opens if the address has a run.
     Lab,
     /// The widget that other sites embed.
     Embed,
@@ -33,6 +35,7 @@ impl Route {
     /// The value of `<html data-page>`, which selects the component that the app mounts.
     pub fn id(&self) -> String {
         match self {
+            Route::Front => "front".to_owned(),
             Route::Lab => "lab".to_owned(),
             Route::Embed => "embed".to_owned(),
             Route::Course => "lessons".to_owned(),
@@ -50,6 +53,7 @@ impl Route {
             return Route::Lesson(slug.to_owned());
         }
         [
+            Route::Front,
             Route::Embed,
             Route::Course,
             Route::Checker,
@@ -64,14 +68,14 @@ impl Route {
 
     /// Whether each language has its own file. The other pages switch language in place.
     pub fn has_language_folder(&self) -> bool {
-        !matches!(self, Route::Lab | Route::Embed)
+        !matches!(self, Route::Front | Route::Lab | Route::Embed)
     }
 
     /// The URL relative to the site root.
     pub fn path(&self, locale: Locale) -> String {
         let language = locale.folder();
         match self {
-            Route::Lab => format!("?lang={language}"),
+            Route::Front | Route::Lab => format!("?lang={language}"),
             Route::Embed => "embed.html".to_owned(),
             Route::Lesson(slug) => format!("lessons/{language}/{slug}/"),
             _ => format!("{}/{language}/", self.id()),
@@ -89,7 +93,7 @@ impl Route {
     /// The site root relative to this page.
     pub fn root(&self) -> &'static str {
         match self {
-            Route::Lab | Route::Embed => "./",
+            Route::Front | Route::Lab | Route::Embed => "./",
             Route::Lesson(_) => "../../../",
             _ => "../../",
         }

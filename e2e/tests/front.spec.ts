@@ -77,6 +77,17 @@ test("a phone's first screen has the answer, the toggles in two rows and the log
   await expectAccessible(page);
 });
 
+for (const lang of ["en", "ko", "zh"]) {
+  test(`a phone's first screen has the cost of a flip, in ${lang} @mobile`, async ({ page }) => {
+    await page.setViewportSize(PHONE);
+    await open(page, `?lang=${lang}`);
+    await toggle(page, "min.insync.replicas", "3").check();
+    await expect(page.getByText(/28\.5/).first()).toBeInViewport(WHOLE);
+    await expect(page.locator(".front-row").last()).toBeInViewport(WHOLE);
+    expect(await page.evaluate(() => scrollY)).toBe(0);
+  });
+}
+
 test("the keyboard flips the toggles, and the answer and the stage give each result", async ({ page }) => {
   await open(page);
   await toggle(page, "min.insync.replicas", "2").press("ArrowRight");
@@ -136,7 +147,7 @@ test("the keyboard opens each scene, and a flip returns to the last", async ({ p
   expect(playheads.size).toBe(5);
   expect(page.url()).toBe(address);
 
-  // The lab's shortcuts must not take Space from a clicked button.
+  // Space presses a clicked button again, unlike in the lab.
   await button(scenes(page), "Broker 2 stops").click();
   await expect(row(page, "Broker 2")).toContainText("missed 10");
   await expectAccessible(page);
@@ -175,6 +186,20 @@ for (const [reducedMotion, onTheWay] of [["no-preference", /missed [1-9]$/], ["r
     await expect(button(scenes(page), "Play")).toBeVisible();
   });
 }
+
+test("during Play, the sentence counts what the row shows", async ({ page, clock }) => {
+  await open(page);
+  await clock.pause();
+  await button(scenes(page), "Play").click();
+  await clock.advance(2_750);
+  await expect(row(page, "Broker 2")).toHaveText(/missed 1$/);
+  await expect(frontSentence(page)).toContainText("has missed 1 record.");
+  await expect(frontSentence(page)).toHaveAttribute("aria-busy", "true");
+
+  await clock.advance(2_000);
+  await expect(frontSentence(page)).toContainText("has missed 10 records.");
+  await expect(frontSentence(page)).not.toHaveAttribute("aria-busy");
+});
 
 test("#autoplay plays the scenes", async ({ page }) => {
   await open(page, "#autoplay");

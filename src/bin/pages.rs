@@ -35,7 +35,7 @@ fn main() {
                     mount(&figure_buttons_id(index), language, actions);
                 }
             }
-            Route::Lab | Route::Embed | Route::Evidence => return None,
+            Route::Front | Route::Lab | Route::Embed | Route::Evidence => return None,
         }
         Some(())
     });

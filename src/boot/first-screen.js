@@ -1,10 +1,8 @@
-// Shows the static front page in the visitor's language, unless the address asks for another view.
+// Shows the static front page in the visitor's language, or hides it until the lab has loaded.
 (() => {
   const root = document.documentElement;
-  if (root.dataset.page !== "lab") return;
-  const isBare = [...new URLSearchParams(location.search).keys()].every((name) => /^(lang|theme|ref|utm\w*|\w+clid)$/i.test(name));
-  // The entry of a script that its address lacks holds a link; see `src/browser/history.rs`.
-  const isFront = isBare && !String(history.state).startsWith("?");
+  const isFront = root.dataset.page === "front";
+  if (!isFront && root.dataset.page !== "lab") return;
   if (isFront && root.lang === "en") return;
   root.dataset.static = "hidden";
   addEventListener("DOMContentLoaded", () => {

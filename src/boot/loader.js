@@ -24,7 +24,7 @@
 
   const root = document.documentElement;
   const script = /** @type {HTMLScriptElement} */ (document.currentScript);
-  const page = root.dataset.page ?? "lab";
+  const page = root.dataset.page ?? "";
   const parsed = new Promise((resolve) => addEventListener("DOMContentLoaded", resolve));
   const language = /** @type {keyof typeof MESSAGES} */ (root.lang.slice(0, 2));
   const [js, wasm, catalogue] = ["js", "wasm", `text-${language}`].map((name) => {
@@ -68,7 +68,7 @@
     addEventListener("error", ({ error }) => error instanceof WebAssembly.RuntimeError && report("crashed", error));
     try {
       // On a page with text to read, the text gets the bandwidth first.
-      if (page !== "lab" && page !== "embed") await parsed;
+      if (!["front", "lab", "embed"].includes(page)) await parsed;
       // `src/i18n.rs` takes this, and requests the file again if it is null.
       const text = catalogue && fetch(catalogue).then((response) => (response.ok ? response.text() : null));
       if (text) Reflect.set(window, `highwater-text-${language}`, text.catch(() => null));

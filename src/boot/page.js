@@ -1,4 +1,5 @@
 // Repairs a damaged URL, and sets the language and the theme on <html> before the first paint.
+// The lab still has the `data-page` of the front page here, because `front-or-lab.js` needs the repaired URL.
 (() => {
   const root = document.documentElement;
   const page = root.dataset.page ?? "";
@@ -29,12 +30,12 @@
   const query = new URLSearchParams(location.search.replace(/&(amp;)+/g, "&").toLowerCase());
   const embedded = page === "embed" || (page.startsWith("lessons/") && query.has("embed"));
   root.toggleAttribute("data-embed", embedded);
-  const theme = embedded ? query.get("theme") : ((page === "lab" && query.get("theme")) || stored("theme"));
+  const theme = embedded ? query.get("theme") : ((page === "front" && query.get("theme")) || stored("theme"));
   if (theme === "light" || theme === "dark") root.dataset.theme = theme;
   if (page === "embed" && query.get("load") === "touch") root.dataset.app = "waiting";
 
   // The other pages have one file per language.
-  if (["lab", "embed", "redirect"].includes(page)) {
+  if (["front", "embed", "redirect"].includes(page)) {
     const tags = [query.get("lang"), stored("language"), ...navigator.languages];
     const known = tags.find((tag) => /^(en|ko|zh(?!.*(hant|tw|hk|mo)))([^a-z]|$)/i.test(tag ?? "")) ?? "en";
     const language = known.slice(0, 2).toLowerCase();

@@ -30,7 +30,7 @@
     } else if (target instanceof HTMLAnchorElement && target.matches("#preferences a")) {
       store("language", target.hreflang);
       // Keep the lesson step or the checker's settings.
-      if (root.dataset.page !== "lab") Object.assign(target, { search: location.search, hash: location.hash });
+      if (!["front", "lab"].includes(root.dataset.page ?? "")) Object.assign(target, { search: location.search, hash: location.hash });
     }
   });
 })();

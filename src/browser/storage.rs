@@ -43,10 +43,19 @@ pub fn keep_in_tab(key: &str, text: &str) -> bool {
     })
 }
 
+/// The text from [`keep_in_tab`].
+pub fn read_from_tab(key: &str) -> Option<String> {
+    tab_storage()?.get_item(key).ok()?
+}
+
+pub fn remove_from_tab(key: &str) {
+    // Blocked storage has nothing to remove.
+    let _ = tab_storage().map(|storage| storage.remove_item(key));
+}
+
 /// Removes and returns the text from [`keep_in_tab`].
 pub fn take_from_tab(key: &str) -> Option<String> {
-    let storage = tab_storage()?;
-    let text = storage.get_item(key).ok()?;
-    storage.remove_item(key).ok()?;
+    let text = read_from_tab(key);
+    remove_from_tab(key);
     text
 }

@@ -8,7 +8,6 @@ use leptos::prelude::*;
 use leptos::{ev, html, task};
 
 use super::reload::ReloadHint;
-use crate::browser::history;
 use crate::i18n::{Localized, use_language, use_text};
 use crate::route::{Route, use_route};
 
@@ -45,8 +44,6 @@ fn Navigation() -> impl IntoView {
     .map(|(target, label)| {
         let current = match (&route, &target) {
             (Route::Lesson(_), Route::Course) => Some("true"),
-            // The front page also has the route `Route::Lab`, but must not highlight the Lab link.
-            (Route::Lab, _) if history::is_front_page_entry() => None,
             _ => (route == target).then_some("page"),
         };
         let href = match target {
@@ -58,7 +55,7 @@ fn Navigation() -> impl IntoView {
 
     view! {
         <a class="skip" href="#main">{say!(text, SkipToContent)}</a>
-        <a class="word" href=route.href(&Route::Lab, text.locale())>
+        <a class="word" href=route.href(&Route::Front, text.locale())>
             <img src=format!("{}favicon.svg", route.root()) alt="" width="24" height="24" />
             "Highwater"
         </a>

@@ -1,10 +1,12 @@
 //! The switches for the four main settings: `acks`, `min.insync.replicas`, unclean leader election
 //! and ELR.
 
+use std::sync::Arc;
+
 use highwater_core::kafka::settings::Settings;
 use highwater_i18n::say;
-use highwater_lab::session::Command;
 use highwater_lab::session::run_names::LETTERS;
+use highwater_lab::session::{Command, RunResult};
 use highwater_lab::toggle::{Toggle, value_label};
 use highwater_summary::trial::SettingsChange;
 use leptos::prelude::*;
@@ -23,9 +25,6 @@ pub fn Toggles(
     /// Controls run B instead of run A.
     #[prop(optional)]
     b: bool,
-    /// Labels the ELR toggle with words as well as its abbreviation.
-    #[prop(optional)]
-    in_full: bool,
     /// Marks the toggles with their run's letter during a comparison.
     #[prop(optional)]
     names_run: bool,
@@ -34,7 +33,7 @@ pub fn Toggles(
     let controls = Toggle::ALL
         .into_iter()
         .filter(is_shown)
-        .map(|toggle| view! { <ToggleControl toggle b in_full /> });
+        .map(|toggle| view! { <LabToggle toggle b /> });
 
     let lab = use_lab();
     let letter = move || {
@@ -44,25 +43,17 @@ pub fn Toggles(
     view! { <div class="toggles">{letter}{controls.collect_view()}</div> }
 }
 
+/// A toggle of the [`Lab`](crate::store::Lab) in the context.
 #[component]
-fn ToggleControl(toggle: Toggle, b: bool, in_full: bool) -> impl IntoView {
+fn LabToggle(toggle: Toggle, b: bool) -> impl IntoView {
     let lab = use_lab();
     let text = use_text();
 
-    let required = Memo::new(move |_| toggle.required_release(lab.result(b).script.settings()));
-    let is_disabled = Signal::derive(move || required.get().is_some());
-    let value = Signal::from(Memo::new(move |_| {
-        shown_value(toggle, lab.result(b).script.settings())
-    }));
-    let values = Memo::new(move |_| toggle.values(&lab.result(b).run.scenario.settings));
-    let options = Signal::derive(move || {
-        values
-            .get()
-            .into_iter()
-            .map(|value| (value.clone(), value_label(text, &value)))
-            .collect()
+    let run = Signal::derive(move || lab.result(b));
+    let differs = Signal::derive(move || {
+        b && shown_value(toggle, run.get().script.settings())
+            != shown_value(toggle, &lab.settings.read())
     });
-
     let on_change = Callback::new(move |value| {
         let name = toggle.name().to_owned();
         lab.dispatch(if b {
@@ -72,20 +63,52 @@ fn ToggleControl(toggle: Toggle, b: bool, in_full: bool) -> impl IntoView {
         });
     });
 
+    let name = toggle.label(text);
+    let label = if b {
+        say!(text, InRun, run = "B", text = name)
+    } else {
+        name.clone()
+    };
+    view! { <ToggleControl toggle run name label differs on_change /> }
+}
+
+/// One setting with its name and its values.
+#[component]
+pub fn ToggleControl(
+    toggle: Toggle,
+    /// The run whose setting is shown.
+    run: Signal<Arc<RunResult>>,
+    /// The visible name.
+    name: String,
+    /// The accessible name.
+    label: String,
+    /// Marks the value as different from that of the other run.
+    #[prop(optional, into)]
+    differs: Signal<bool>,
+    /// Receives the chosen value, in script syntax.
+    on_change: Callback<String>,
+) -> impl IntoView {
+    let text = use_text();
+
+    let required = Memo::new(move |_| toggle.required_release(run.get().script.settings()));
+    let is_disabled = Signal::derive(move || required.get().is_some());
+    let value = Signal::from(Memo::new(move |_| {
+        shown_value(toggle, run.get().script.settings())
+    }));
+    let values = Memo::new(move |_| toggle.values(&run.get().run.scenario.settings));
+    let options = Signal::derive(move || {
+        values
+            .get()
+            .into_iter()
+            .map(|value| (value.clone(), value_label(text, &value)))
+            .collect()
+    });
+
     let term = match toggle {
         Toggle::Acks => "acks",
         Toggle::MinIsr => "min-isr",
         Toggle::Unclean => "unclean-election",
         Toggle::Elr => "elr",
-    };
-    let name = match toggle {
-        Toggle::Elr if in_full => say!(text, SettingElrInFull),
-        _ => toggle.label(text),
-    };
-    let label = if b {
-        say!(text, InRun, run = "B", text = name)
-    } else {
-        name.clone()
     };
 
     let note = move || {
@@ -94,16 +117,16 @@ fn ToggleControl(toggle: Toggle, b: bool, in_full: bool) -> impl IntoView {
     };
     let reason = move || {
         let since = required.get()?.name();
-        let version = lab.result(b).script.settings().release_name();
+        let version = run.get().script.settings().release_name();
         Some(say!(text, ToggleNotInRelease, version, since))
     };
 
     view! {
         <div
             class="toggle"
-            hidden=move || !toggle.exists_in(lab.result(b).script.settings()) && !is_disabled.get()
+            hidden=move || !toggle.exists_in(run.get().script.settings()) && !is_disabled.get()
             class:toggle-disabled=is_disabled
-            class:toggle-differs=move || b && value.get() != shown_value(toggle, &lab.settings.read())
+            class:toggle-differs=differs
         >
             <Term id=term>{name}{note}</Term>
             <Segmented label options value on_change disabled=is_disabled attr:title=reason />

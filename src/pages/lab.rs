@@ -8,11 +8,12 @@ mod answer;
 mod comparison;
 mod details;
 mod dialog;
+mod entry;
 mod events;
 mod files;
-mod front;
 mod keep_sending;
 mod keyboard;
+mod long_links;
 mod matrix;
 mod notices;
 mod panels;
@@ -25,17 +26,16 @@ mod sidebar;
 mod stage;
 mod state;
 
-use highwater_i18n::say;
 use highwater_lab::session::Session;
 use leptos::prelude::*;
 
-use crate::browser::history::Entry;
 use crate::components::playback::StagePlayback;
 use crate::i18n::{Localized, use_language};
+use crate::lab_handover;
 use crate::store::Lab;
 use answer::VerdictDialog;
 use comparison::CompareDialog;
-use front::FrontPage;
+use entry::Entry;
 use notices::Notices;
 use panels::Panels;
 use picker::PickerDialog;
@@ -45,13 +45,13 @@ use sidebar::Sidebar;
 use stage::Stage;
 use state::{Modal, Page, use_page};
 
-/// Shows the lab or the front page, which share a session that survives a change of language. The
-/// prerendered HTML is always the front page, because there is no query string at build time.
+/// The lab, whose session survives a change of language.
 #[component]
 pub fn LabPage() -> impl IntoView {
+    let handed_over = lab_handover::take();
     let entry = Entry::enter();
     let lab = Lab::new(Session::from_link(entry.query()));
-    let page = Page::new(lab, entry.is_front);
+    let page = Page::new(lab);
     page.open_tab_of(entry.query());
     let language = use_language();
     provide_context(lab);
@@ -59,9 +59,8 @@ pub fn LabPage() -> impl IntoView {
 
     Effect::new(move || {
         let text = language.text();
-        let title = if page.is_front.get() {
-            say!(text, FrontQuestion)
-        } else if lab.is_live.get() || lab.with_content(|session| !session.errors().is_empty()) {
+        let title = if lab.is_live.get() || lab.with_content(|session| !session.errors().is_empty())
+        {
             page.name.get()
         } else {
             format!(
@@ -73,22 +72,18 @@ pub fn LabPage() -> impl IntoView {
         document().set_title(&format!("{title} · Highwater"));
     });
 
-    // The front page's stage has a player of its own.
-    if !page.is_front.get_untracked() {
-        address::autoplay_if_requested(page);
-    }
+    address::autoplay_if_requested(page);
     address::synchronize(page, entry);
     address::reveal_linked_panel(page);
     share::open_figures(page);
     files::load_recordings(page);
     files::accept_drop_and_paste(page);
     keyboard::handle_shortcuts(page);
-
-    view! {
-        <Localized>
-            <Show when=move || page.is_front.get() fallback=LabLayout><FrontPage /></Show>
-        </Localized>
+    if let Some(transfer) = handed_over {
+        files::open_handed_over(page, transfer);
     }
+
+    view! { <Localized><LabLayout /></Localized> }
 }
 
 #[component]

@@ -25,6 +25,7 @@ const NO_REGRESSION: Budget = TimesBaseline(1.25);
 const NO_SLOWER_FRAMES: Budget = TimesBaseline(1.5);
 const ENGINE_BUDGET: (&str, Budget) = ("engine, long run (ms)", NO_REGRESSION);
 const CHECKER_BUDGET: (&str, Budget) = ("checker (µs per state)", NO_REGRESSION);
+const LAB_LINK: &str = "lab link to answer (ms)";
 const LATER_TOGGLE: &str = "later toggle to paint, lab link (ms)";
 const SCRUBBING_CHARTS: &str = "scrubbing Charts, p95 frame (ms)";
 const PAGE_BUDGETS: &[(&str, Budget)] = &[
@@ -34,8 +35,10 @@ const PAGE_BUDGETS: &[(&str, Budget)] = &[
     ("later toggle to paint, widget (ms)", NO_REGRESSION),
     ("toggle to paint, 600 sends (ms)", NO_REGRESSION),
     ("main thread after a toggle (ms)", NO_REGRESSION),
-    ("front page interactive (ms)", NO_REGRESSION),
-    ("lab link to answer (ms)", NO_REGRESSION),
+    // The front page loads half as much as the lab. This holds against any baseline.
+    ("front page interactive (ms)", TimesFigure(0.65, LAB_LINK)),
+    // The download dominates this time, so it varies little.
+    (LAB_LINK, TimesBaseline(1.1)),
     ("widget to answer (ms)", NO_REGRESSION),
     ("lesson LCP (ms)", NO_REGRESSION),
     ("scrubbing Steps, p95 frame (ms)", NO_SLOWER_FRAMES),

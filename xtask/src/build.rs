@@ -30,6 +30,7 @@ const PREVIEW: WasmBuild = WasmBuild {
     phase: "Compile the app and the worker to wasm",
     selection: &[
         "--workspace",
+        "--bin=front",
         "--bin=lab",
         "--bin=widget",
         "--bin=pages",
@@ -39,7 +40,7 @@ const PREVIEW: WasmBuild = WasmBuild {
 };
 const RELEASE_APP: WasmBuild = WasmBuild {
     phase: "Compile the app to wasm",
-    selection: &["--bin=lab", "--bin=widget", "--bin=pages"],
+    selection: &["--bin=front", "--bin=lab", "--bin=widget", "--bin=pages"],
     profile: "wasm-release",
 };
 const RELEASE_WORKER: WasmBuild = WasmBuild {

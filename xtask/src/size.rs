@@ -9,19 +9,21 @@ use crate::figures::Budget::{AtMost, Unlimited};
 use crate::figures::{self, Samples};
 use crate::{build, paths};
 
-const PAGES: [(&str, &str); 3] = [
-    ("lab", "index.html"),
-    ("widget", "embed.html"),
-    ("lesson", "lessons/en/first-ten-minutes/index.html"),
+/// Each page's name and file, and the prefix of the boot script's attributes that name its module.
+const PAGES: [(&str, &str, &str); 4] = [
+    ("front page", "index.html", "data"),
+    ("lab", "index.html", "data-lab"),
+    ("widget", "embed.html", "data"),
+    ("lesson", "lessons/en/first-ten-minutes/index.html", "data"),
 ];
 
 pub fn run(sh: &Shell) -> Result<()> {
     build::compressed(sh)?;
 
     let mut samples = Samples::default();
-    for (page, file) in PAGES {
+    for (page, file, module) in PAGES {
         let html = sh.read_file(paths::dist().join(file))?;
-        let assets = assets(&html);
+        let assets = assets(&html, module);
         ensure!(
             assets.iter().any(|name| name.ends_with(".wasm")),
             "{file} names no wasm module"
@@ -46,6 +48,8 @@ pub fn run(sh: &Shell) -> Result<()> {
     samples.add(&format!("widget files (KB): {}", zip.len() as f64 / 1000.0))?;
 
     let budgets = [
+        ("front page, brotli (KB)", AtMost(680.0)),
+        ("front page, gzip (KB)", Unlimited),
         ("lab, brotli (KB)", AtMost(1352.0)),
         ("lab, gzip (KB)", Unlimited),
         ("widget, brotli (KB)", AtMost(1019.0)),
@@ -59,11 +63,17 @@ pub fn run(sh: &Shell) -> Result<()> {
 
 /// The files in the site root that a page loads on start-up. The worker and other languages load on
 /// demand.
-fn assets(html: &str) -> BTreeSet<&str> {
-    [" href=\"", " src=\"", " data-js=\"", " data-wasm=\""]
-        .into_iter()
-        .flat_map(|attribute| html.split(attribute).skip(1))
-        .filter_map(|rest| rest.trim_start_matches(['.', '/']).split(['"', '?']).next())
-        .filter(|name| paths::dist().join(name).is_file())
-        .collect()
+fn assets<'a>(html: &'a str, module: &str) -> BTreeSet<&'a str> {
+    [
+        "href",
+        "src",
+        &format!("{module}-js"),
+        &format!("{module}-wasm"),
+    ]
+    .map(|name| format!(" {name}=\""))
+    .iter()
+    .flat_map(|attribute| html.split(attribute.as_str()).skip(1))
+    .filter_map(|rest| rest.trim_start_matches(['.', '/']).split(['"', '?']).next())
+    .filter(|name| paths::dist().join(name).is_file())
+    .collect()
 }

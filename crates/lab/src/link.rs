@@ -8,6 +8,8 @@
 //! `public/embed.js` passes on. `published` has the migrations of old links.
 
 #[cfg(test)]
+mod front_page_tests;
+#[cfg(test)]
 pub(crate) mod fuzz;
 pub mod message;
 pub mod published;
@@ -42,7 +44,7 @@ pub const FRONT_PAGE_SCENARIO_ID: &str = "four-toggles-traffic";
 pub const RUNNING_CLUSTER_QUERY: &str = "?script=set_client=java~0_traffic_every_500ms_for_60s&v=1";
 
 /// Whether a query has nothing but `lang`, `theme` and tracking parameters, and so opens the front
-/// page.
+/// page. `src/boot/front-or-lab.js` has the same rule, and `link/front-page.txt` compares the two.
 pub fn opens_front_page(query: &str) -> bool {
     let is_neutral = |name: &str| {
         ["lang", "theme"]
@@ -62,6 +64,14 @@ pub fn query_or_front_page(query: &str) -> String {
     } else {
         query.to_owned()
     }
+}
+
+/// The supported language that a query names. Unlike [`read`], this reads nothing else.
+pub fn language(query: &str) -> Option<String> {
+    let parameters = query::parameters(query);
+    let mut named = parameters.iter();
+    let tag = named.find(|it| it.name.eq_ignore_ascii_case("lang"))?;
+    v1::language(tag.value.trim()).map(str::to_owned)
 }
 
 /// Returns the URL query that opens the real-cluster recording `id`.

@@ -2,7 +2,10 @@
 //! result worse.
 //!
 //! Its sentences are written for one scenario. The tests check them against the run of every
-//! combination of the four toggles, and [`is_open`] admits no other run.
+//! combination of the four toggles, and [`Puzzle`] makes no other run.
+//!
+//! The front page has its own binary. To keep that small, this module uses neither a `Session` nor
+//! [`link::read`].
 
 pub mod stage;
 
@@ -10,29 +13,20 @@ use std::sync::Arc;
 
 use highwater_core::kafka::settings::Settings;
 use highwater_core::scenario::Script;
-use highwater_diagram::view::TimelineView;
+use highwater_diagram::charts::Charts;
+use highwater_diagram::part::Parts;
+use highwater_diagram::view::{Source, TimelineOptions, TimelineView};
 use highwater_i18n::{Locale, Text, prevention, say};
 use highwater_summary::answer::Data;
 use highwater_summary::prevention::{ChangeCost, Problem, main_costs};
 use highwater_summary::trial::SettingsChange;
 
-use crate::link::{self, Content, FRONT_PAGE_SCENARIO_ID, Playhead, View};
-use crate::session::{RunResult, Session, library, naming};
+use crate::link::{self, Content, FRONT_PAGE_SCENARIO_ID, Playhead, View, query};
+use crate::session::{RunResult, library};
 use crate::toggle::Toggle;
 
 /// The built-in scenario that has the puzzle's failures with three records.
 const STORY_SCENARIO_ID: &str = "four-toggles";
-
-/// Whether `session` has the puzzle's scenario, with no other change than its toggles offer.
-pub fn is_open(session: &Session) -> bool {
-    let settings = &session.scenario().settings;
-    let flipped = naming::library_entry(session)
-        .filter(|entry| entry.id == FRONT_PAGE_SCENARIO_ID)
-        .and_then(|entry| toggle_values(settings).apply(&Script::parse(entry.text).ok()?));
-
-    flipped.is_some_and(|script| script.settings() == settings)
-        && settings.min_insync_replicas as usize <= settings.replicas.len()
-}
 
 /// The query that opens the same failures with three records at the start of Story, with the four
 /// toggles as `settings` has them.
@@ -56,6 +50,11 @@ pub fn lab_link(settings: &Settings, locale: Locale) -> String {
     })
 }
 
+/// Like [`lab_link`], but without a view, which would also apply to the next script that is opened.
+pub fn plain_lab_link(settings: &Settings, locale: Locale) -> String {
+    link::write(&view_with_toggles(FRONT_PAGE_SCENARIO_ID, settings, locale))
+}
+
 fn view_with_toggles(scenario_id: &str, settings: &Settings, locale: Locale) -> View {
     View {
         content: Content::Library(scenario_id.to_owned()),
@@ -65,11 +64,27 @@ fn view_with_toggles(scenario_id: &str, settings: &Settings, locale: Locale) -> 
     }
 }
 
-fn toggle_values(settings: &Settings) -> SettingsChange {
+/// The values that `settings` has for the four toggles.
+pub fn toggle_values(settings: &Settings) -> SettingsChange {
     Toggle::ALL
         .into_iter()
         .map(|toggle| (toggle.name(), toggle.value(settings)))
         .collect()
+}
+
+/// The three charts of a whole run.
+pub fn charts(text: &Text, result: &RunResult) -> Charts {
+    let source = Source {
+        run: &result.run,
+        index: result.index(),
+        timeline: &result.timeline(None),
+        name: String::new(),
+    };
+    let options = TimelineOptions {
+        panels: Parts::ALL,
+        ..TimelineOptions::default()
+    };
+    Charts::new(&[source], &options, text)
 }
 
 /// The initial run, and the record loss that the reader has to prevent.
@@ -105,17 +120,68 @@ pub struct Reply {
     pub explanation: String,
 }
 
-impl Puzzle {
-    /// Reuses the run of `session` if that is the initial one, as it is when the page loads.
-    pub fn new(session: &Session) -> Puzzle {
+impl Default for Puzzle {
+    fn default() -> Puzzle {
         let entry = library::find(FRONT_PAGE_SCENARIO_ID);
-        let start = if entry.is_some_and(|entry| *entry.text == **session.text()) {
-            session.result().clone()
-        } else {
-            Session::new(FRONT_PAGE_SCENARIO_ID).result().clone()
-        };
+        let script = entry.and_then(|entry| Script::parse(entry.text).ok());
+        let start = RunResult::of_script(script.unwrap_or_default());
         let loss = Problem::Loss(start.answer().data.lost_records().to_vec());
         Puzzle { start, loss }
+    }
+}
+
+impl Puzzle {
+    /// The run with the toggles of an [`address`](Puzzle::address). Ignores every other parameter,
+    /// and a value that its toggle does not offer.
+    pub fn open(&self, address: &str) -> Arc<RunResult> {
+        let parameters = query::parameters(address);
+        self.run_with(|toggle| {
+            let mut parameters = parameters.iter();
+            let own = parameters.find(|it| Toggle::from_name(&it.name) == Some(toggle))?;
+            Some(own.value.clone())
+        })
+    }
+
+    /// The run that follows `attempt` when the reader sets one toggle to `value`.
+    pub fn flip(&self, attempt: &RunResult, flipped: Toggle, value: &str) -> Arc<RunResult> {
+        self.run_with(|toggle| {
+            Some(if toggle == flipped {
+                value.to_owned()
+            } else {
+                toggle.value(attempt.script.settings())
+            })
+        })
+    }
+
+    /// The query of the front page at `attempt`. It is a link to that run, so anyone else who opens
+    /// it gets the lab.
+    pub fn address(&self, attempt: &RunResult, locale: Locale) -> String {
+        link::write(&View {
+            content: Content::Library(FRONT_PAGE_SCENARIO_ID.to_owned()),
+            settings: self.change_to(|toggle| Some(toggle.value(attempt.script.settings()))),
+            playhead: Some(Playhead::End),
+            language: Some(locale.tag().to_owned()),
+            ..View::default()
+        })
+    }
+
+    fn run_with(&self, value_of: impl Fn(Toggle) -> Option<String>) -> Arc<RunResult> {
+        let change = self.change_to(value_of);
+        match change.try_apply(&self.start.script) {
+            Ok(script) if !change.is_empty() => RunResult::of_script(script),
+            _ => self.start.clone(),
+        }
+    }
+
+    /// The values that the toggles offer and the initial run does not have.
+    fn change_to(&self, value_of: impl Fn(Toggle) -> Option<String>) -> SettingsChange {
+        let initial = self.start.script.settings();
+        let changed = |toggle: Toggle| {
+            let value = value_of(toggle)?;
+            let is_new = value != toggle.value(initial) && toggle.values(initial).contains(&value);
+            is_new.then(|| (toggle.name(), value))
+        };
+        Toggle::ALL.into_iter().filter_map(changed).collect()
     }
 
     /// The reply to `attempt`, a run of the puzzle's script with the reader's settings.

@@ -27,8 +27,8 @@ impl PageMetadata {
     /// The URL of this page's file in a language, relative to the site root.
     pub fn path(&self, locale: Locale) -> String {
         match self.route {
-            // One `index.html` serves the lab in every language.
-            Route::Lab => String::new(),
+            // One `index.html` serves every language.
+            Route::Front => String::new(),
             _ => self.route.path(locale),
         }
     }
@@ -57,14 +57,10 @@ pub fn Document(
     let embedded = page.route == Route::Embed;
 
     let module = shell.module(&page.route).cloned();
-    // The lab preloads its wasm, because a link to a scenario shows nothing until the wasm runs.
-    let preload = match &module {
-        Some(module) if page.route == Route::Lab => Some(view! {
-            <link rel="preload" r#as="fetch" crossorigin="anonymous" href=module.wasm.clone() />
-        }),
-        _ => None,
-    };
     let (js, wasm) = module.map(|module| (module.js, module.wasm)).unzip();
+    // The lab shares the front page's file, and the boot script chooses between their modules.
+    let lab = (page.route == Route::Front).then_some(shell.lab);
+    let (lab_js, lab_wasm) = lab.map(|module| (module.js, module.wasm)).unzip();
 
     let metadata = if embedded {
         view! { <meta name="robots" content="noindex" /> }.into_any()
@@ -84,13 +80,14 @@ pub fn Document(
                 <title>{format!("{} · Highwater", page.title)}</title>
                 {metadata}
                 <link rel="icon" type="image/svg+xml" href=format!("{root}favicon.svg") />
-                {preload}
                 <script
                     id="boot"
                     src=format!("{root}{}", shell.boot)
                     data-lab=lab_url
                     data-js=js
                     data-wasm=wasm
+                    data-lab-js=lab_js
+                    data-lab-wasm=lab_wasm
                     data-worker-js=shell.worker.js
                     data-worker-wasm=shell.worker.wasm
                     data-text-ko=shell.korean

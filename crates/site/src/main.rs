@@ -4,9 +4,9 @@ mod check_and_import;
 mod document;
 mod embed;
 mod evidence;
+mod front;
 mod gallery;
 mod headers;
-mod lab;
 mod lessons;
 mod licences;
 mod previews;
@@ -74,7 +74,7 @@ fn write_site() -> Result<()> {
     )?;
 
     let recordings = recordings::write(&site)?;
-    lab::write(&site)?;
+    front::write(&site)?;
     check_and_import::write(&site)?;
     embed::write(&site)?;
     let lessons = lessons::write(&site, &recordings)?;

@@ -18,7 +18,8 @@ pub struct Shell {
     pub policy: String,
     pub stylesheet: String,
     pub boot: String,
-    lab: Module,
+    front: Module,
+    pub lab: Module,
     widget: Module,
     pages: Module,
     pub worker: Module,
@@ -81,6 +82,7 @@ impl Shell {
             policy,
             stylesheet: write_hashed(output, "style", "css", &styles)?,
             boot: format!("boot.js?{}", hash(&boot)),
+            front: Module::build(output, "front")?,
             lab: Module::build(output, "lab")?,
             widget: Module::build(output, "widget")?,
             pages: Module::build(output, "pages")?,
@@ -122,6 +124,7 @@ impl Shell {
             policy: security_policy(&source, has_live_reload)?,
             stylesheet: find("style", ".css")?,
             boot: "boot.js".to_owned(),
+            front: module("front")?,
             lab: module("lab")?,
             widget: module("widget")?,
             pages: module("pages")?,
@@ -146,7 +149,7 @@ impl Shell {
 
     /// Every file with a content hash in its name. These can be cached forever.
     pub fn hashed_files(&self) -> impl Iterator<Item = &str> {
-        let modules = [&self.lab, &self.pages, &self.worker].into_iter();
+        let modules = [&self.front, &self.lab, &self.pages, &self.worker].into_iter();
         let files = modules.flat_map(|module| [module.js.as_str(), module.wasm.as_str()]);
         files.chain(self.hashed_widget_files())
     }
@@ -154,6 +157,7 @@ impl Shell {
     /// The module that makes a page interactive, if it needs one.
     pub fn module(&self, route: &Route) -> Option<&Module> {
         match route {
+            Route::Front => Some(&self.front),
             Route::Lab => Some(&self.lab),
             Route::Embed => Some(&self.widget),
             Route::Course | Route::Lesson(_) | Route::Checker | Route::Import | Route::Gallery => {

@@ -6,6 +6,7 @@
 use gloo_timers::callback::Timeout;
 use highwater_core::sim::Instant;
 use highwater_diagram::view::TimelineView;
+use highwater_i18n::say;
 use highwater_lab::figure::fragment;
 use highwater_lab::link::{self, LONGEST, RUNNING_CLUSTER_QUERY, View};
 use highwater_lab::session::{Command, Session};
@@ -13,22 +14,16 @@ use highwater_lab::snippet::Draft;
 use leptos::ev;
 use leptos::prelude::*;
 
+use super::entry::Entry;
 use super::panels::{PANELS_SELECTOR, Panel};
 use super::share::with_shown_draft;
 use super::state::Page;
-use crate::browser::history::{self, Entry};
+use crate::browser::history::{self, THROTTLE_MS, UNLINKED_FRAGMENT};
 use crate::browser::observe::on_window;
 use crate::browser::root::{matches_media, prefers_reduced_motion, query};
 use crate::browser::scroll;
 use crate::i18n::use_language;
 use crate::route::AUTOPLAY_FRAGMENT;
-
-/// The minimum time between URL updates, because browsers limit how often a page may change its
-/// URL.
-const THROTTLE_MS: u32 = 350;
-/// Ends an address that lacks the script. With the front page's own address, a click on the logo
-/// would replace the entry that holds the script.
-const UNLINKED_FRAGMENT: &str = "#not-in-link";
 
 /// The breakpoint of `style/lab-screen.css`.
 const ONE_COLUMN: &str = "(width < 1000px)";
@@ -209,10 +204,7 @@ impl AddressBar {
     }
 
     fn entry_of(self, session: &Session) -> Entry {
-        Entry {
-            is_front: self.page.is_front.get_untracked(),
-            link: link(self.page, session) + &self.figure_fragment(),
-        }
+        Entry::new(link(self.page, session) + &self.figure_fragment())
     }
 
     /// The run that the address may name. While a script has errors, that stays the script as it
@@ -242,6 +234,11 @@ impl AddressBar {
 
     /// Writes the session, as a new history entry if its key has changed.
     fn write(self) {
+        // The page is about to reload, and keeps the unwritten changes when it is hidden.
+        if history::is_front_page_entry() {
+            return;
+        }
+
         self.is_write_scheduled.set_value(false);
         let Some(key) = self.session_key() else {
             return;
@@ -254,10 +251,14 @@ impl AddressBar {
             .oversized_link
             .set((length > LONGEST).then_some(length));
 
-        let is_new_entry = self
+        let has_changed = self
             .current_key
             .get_value()
             .is_some_and(|current| current != key);
+        let is_new_entry = has_changed && !self.page.is_entry_temporary.get_value();
+        if has_changed {
+            self.page.is_entry_temporary.set_value(false);
+        }
         entry.write(Some(&self.address_of(&session)), is_new_entry);
 
         self.current.set_value(entry);
@@ -279,8 +280,16 @@ impl AddressBar {
         entry.write(None, false);
         self.current_query.set_value(query());
 
-        // The address may lag behind the entry, and a long script needs its notice.
-        if entry.query() != link::query_or_front_page(&query()) {
+        if entry.has_lost_text {
+            let text = self.page.text();
+            self.page
+                .set_error(Some(if link::opens_front_page(&query()) {
+                    say!(text, ScriptNotInAddress)
+                } else {
+                    say!(text, ScriptOnlyFromAddress)
+                }));
+        } else if entry.query() != query() {
+            // The address may lag behind the entry, and a long script needs its notice.
             self.schedule_write();
         }
         if fragment::widget_query(&entry.link).is_some() {
@@ -290,15 +299,20 @@ impl AddressBar {
 
     /// Follows Back, Forward or a change of the fragment.
     fn handle_navigation(self) {
+        if history::is_front_page_entry() {
+            return history::reload();
+        }
+
         let page = self.page;
         let left = self.current.get_value();
+        page.is_entry_temporary.set_value(false);
 
         // A new fragment must not reopen the scenario, because the skip link sets one. It may be
         // another figure of this run.
         let entry = if history::state().is_none() && query() == self.current_query.get_value() {
             Entry {
-                is_front: left.is_front,
                 link: left.query().to_owned() + &history::fragment(),
+                ..left
             }
         } else {
             let entry = Entry::enter();
@@ -307,7 +321,6 @@ impl AddressBar {
                 page.lab
                     .dispatch(Command::OpenLink(entry.query().to_owned()));
                 page.open_tab_of(entry.query());
-                page.wants_front.set(entry.is_front);
                 self.current_key.set_value(self.session_key());
             }
             entry

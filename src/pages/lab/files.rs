@@ -18,59 +18,65 @@ use super::state::{Page, use_page};
 use crate::browser::download;
 use crate::browser::observe::on_window;
 use crate::i18n::use_text;
+use crate::lab_handover::{self, Transfer};
 use crate::{import_handover, recordings};
 
 pub fn accept_drop_and_paste(page: Page) {
-    on_window(ev::dragover, |event| {
-        if event
-            .data_transfer()
-            .is_some_and(|data| data.types().includes(&"Files".into(), 0))
-        {
-            event.prevent_default();
-        }
-    });
+    lab_handover::allow_file_drops();
     on_window(ev::drop, move |event| handle_drop(page, event));
     on_window(ev::paste, move |event| handle_paste(page, event));
 }
 
+/// Opens what was pasted or dropped on the front page, or asks for it again if it did not arrive.
+pub fn open_handed_over(page: Page, transfer: Transfer) {
+    page.is_entry_temporary.set_value(true);
+    // Wait for the page's effects to start, so that they see the change.
+    spawn_local(async move {
+        if transfer.is_empty() {
+            page.set_error(Some(say!(page.text(), LabHandoverFailed)));
+        } else if !open_if_kafka_text(page, &transfer.text) {
+            open_transfer(page, transfer);
+        }
+    });
+}
+
 fn handle_drop(page: Page, event: web_sys::DragEvent) {
-    if redirect_if_kafka_text(page, &event, event.data_transfer()) {
+    let transfer = Transfer::of(event.data_transfer());
+    if redirect_if_kafka_text(page, &event, &transfer.text) {
         return;
     }
-    if let Some(file) = event.data_transfer().and_then(|data| data.files()?.get(0)) {
+    if let Some(file) = transfer.file {
         event.prevent_default();
         open(page, file);
     }
 }
 
 fn handle_paste(page: Page, event: web_sys::ClipboardEvent) {
-    if redirect_if_kafka_text(page, &event, event.clipboard_data()) {
+    let transfer = Transfer::of(event.clipboard_data());
+    if redirect_if_kafka_text(page, &event, &transfer.text) {
         return;
     }
-    let Some(data) = event.clipboard_data() else {
-        return;
-    };
-    let pasted = data.get_data("text/plain").unwrap_or_default();
 
     // A snippet is never part of a script, so it opens from the script editor too.
     let opens_figure = || {
         event_target::<web_sys::Element>(&event).id() == EDITOR_ID
-            && published::lab_link(&pasted).is_some()
+            && published::lab_link(&transfer.text).is_some()
     };
-    if is_typing(&event) && !opens_figure() {
+    if transfer.is_empty() || (is_typing(&event) && !opens_figure()) {
         return;
     }
 
     event.prevent_default();
-    if let Some(file) = data.files().and_then(|files| files.get(0)) {
+    open_transfer(page, transfer);
+}
+
+/// Opens the file, or else the text.
+fn open_transfer(page: Page, Transfer { text, file }: Transfer) {
+    if let Some(file) = file {
         open(page, file);
-    } else if !pasted.trim().is_empty() {
-        open_or_show_error(
-            page,
-            &say!(page.text(), Pasted),
-            &pasted,
-            open_file::pasted(&pasted),
-        );
+    } else {
+        let name = say!(page.text(), Pasted);
+        open_or_show_error(page, &name, &text, open_file::pasted(&text));
     }
 }
 
@@ -93,16 +99,9 @@ pub fn load_recordings(page: Page) {
 
 /// Opens pasted or dropped Kafka tool output or config text on the "My cluster" page, and returns
 /// whether it did. An `<input>`, such as the search field, keeps its normal paste and drop.
-fn redirect_if_kafka_text(
-    page: Page,
-    event: &web_sys::Event,
-    data: Option<web_sys::DataTransfer>,
-) -> bool {
-    let text = data
-        .and_then(|data| data.get_data("text/plain").ok())
-        .unwrap_or_default();
+fn redirect_if_kafka_text(page: Page, event: &web_sys::Event, text: &str) -> bool {
     let is_input = event_target::<web_sys::Node>(event).node_name() == "INPUT";
-    let accepted = !is_input && open_if_kafka_text(page, &text);
+    let accepted = !is_input && open_if_kafka_text(page, text);
     if accepted {
         event.prevent_default();
     }
@@ -111,12 +110,12 @@ fn redirect_if_kafka_text(
 
 /// A snippet stays in the lab, although its caption may quote Kafka's settings and errors.
 fn open_if_kafka_text(page: Page, text: &str) -> bool {
+    let replaces_entry = page.is_entry_temporary.get_value();
     published::lab_link(text).is_none()
-        && import_handover::open_if_kafka_text(text, page.text().locale())
+        && import_handover::open_if_kafka_text(text, page.text().locale(), replaces_entry)
 }
 
-fn open(page: Page, file: web_sys::File) {
-    let file = gloo_file::File::from(file);
+fn open(page: Page, file: gloo_file::File) {
     spawn_local(async move {
         let fail = |error| open_or_show_error(page, &file.name(), "", Err(error));
         if file.size() > MAX_FILE_BYTES as u64 {
@@ -174,7 +173,7 @@ pub fn OpenButton() -> impl IntoView {
     let chosen = move |event| {
         let input: HtmlInputElement = event_target(&event);
         if let Some(file) = input.files().and_then(|files| files.get(0)) {
-            open(page, file);
+            open(page, file.into());
         }
         // Lets the user choose the same file again.
         input.set_value("");

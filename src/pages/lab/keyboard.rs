@@ -51,7 +51,6 @@ pub fn handle_shortcuts(page: Page) {
             "z" | "Z" if control && event.shift_key() => Command::Redo,
             "z" | "Z" if control => Command::Undo,
             "y" if event.ctrl_key() => Command::Redo,
-            _ if page.is_front.get_untracked() => return,
             // Fields and scrolling regions use the arrow keys and Space themselves.
             _ if control || is_within(&event, "input, select, pre, [role=region]") => return,
             "ArrowLeft" => Command::Seek(page.lab.peek(Session::previous_button_target)),

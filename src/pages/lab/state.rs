@@ -5,7 +5,6 @@ use std::sync::Arc;
 use highwater_i18n::Text;
 use highwater_lab::figure::FigureSpec;
 use highwater_lab::link::{self, LinkedTab};
-use highwater_lab::puzzle;
 use highwater_lab::session::{Command, Session, naming, views};
 use leptos::prelude::*;
 
@@ -48,12 +47,6 @@ pub struct Page {
     pub panel: Memo<Panel>,
     /// Whether run B is open.
     pub comparing: Memo<bool>,
-    /// Whether the history entry asked for the front page. Cleared once the lab is shown, so that
-    /// an undo does not switch back.
-    pub wants_front: RwSignal<bool>,
-    /// Whether the front page is shown instead of the lab. Another scenario, a script error or a
-    /// run B switches to the lab.
-    pub is_front: Memo<bool>,
     /// The name of the scenario, or the title of the open figure.
     pub name: Memo<String>,
     pub modal: RwSignal<Option<Modal>>,
@@ -68,21 +61,15 @@ pub struct Page {
     pub figure: Memo<Option<FigureSpec>>,
     /// The length of the current link, with its comments, if it is too long to share.
     pub oversized_link: RwSignal<Option<usize>>,
+    /// Whether the history entry was made only to bring a paste or a drop from the front page. The
+    /// next entry replaces it, so that Back returns to the front page.
+    pub is_entry_temporary: StoredValue<bool>,
 }
 
 impl Page {
-    pub fn new(lab: Lab, wants_front: bool) -> Page {
+    pub fn new(lab: Lab) -> Page {
         let language = use_language();
         let comparing = Memo::new(move |_| lab.run_b.read().is_some());
-
-        let wants_front = RwSignal::new(wants_front);
-        let is_front =
-            Memo::new(move |_| wants_front.get() && lab.with_content(has_front_scenario));
-        Effect::new(move || {
-            if !is_front.get() && wants_front.get_untracked() {
-                wants_front.set(false);
-            }
-        });
 
         let tab = RwSignal::new(None);
         let panel = lab.select(move |session| match tab.get() {
@@ -112,8 +99,6 @@ impl Page {
             tab,
             panel,
             comparing,
-            wants_front,
-            is_front,
             name,
             modal,
             error: RwSignal::new(None),
@@ -121,6 +106,7 @@ impl Page {
             opened_figure,
             figure,
             oversized_link: RwSignal::new(None),
+            is_entry_temporary: StoredValue::new(false),
         }
     }
 
@@ -177,11 +163,6 @@ impl Page {
     pub fn text(self) -> &'static Text {
         untrack(|| self.language.text())
     }
-}
-
-/// Whether the session has the scenario of the front page, without a script error or a run B.
-fn has_front_scenario(session: &Session) -> bool {
-    puzzle::is_open(session) && session.errors().is_empty() && session.compared().is_none()
 }
 
 /// Returns the focus to a dialog's button when the dialog closes.

@@ -1,6 +1,6 @@
 //! Tracking parameters that other sites append to links.
 
-const NAMES: &[&str] = &[
+pub(super) const NAMES: &[&str] = &[
     "igsh",
     "igshid",
     "mc_cid",
@@ -30,10 +30,10 @@ const NAMES: &[&str] = &[
     "s",
     "t",
 ];
-const PREFIXES: &[&str] = &[
+pub(super) const PREFIXES: &[&str] = &[
     "utm", "_", "gad_", "n_", "pk_", "mtm_", "share", "hs", "at_",
 ];
-const SUFFIXES: &[&str] = &["clid", "clkid", "braid"];
+pub(super) const SUFFIXES: &[&str] = &["clid", "clkid", "braid"];
 
 /// Whether `name` is a known tracking parameter, such as `fbclid`. Ignores case.
 pub fn is_tracking(name: &str) -> bool {

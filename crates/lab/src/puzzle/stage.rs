@@ -146,31 +146,38 @@ impl Stage {
             .collect()
     }
 
-    /// Says what has happened in `scene`, and why.
-    pub fn sentence(&self, text: &Text, scene: Scene) -> String {
+    /// Says what has happened up to `frame`, and why. Its counts are those of the frame's rows.
+    pub fn sentence(&self, text: &Text, frame: Frame) -> String {
+        let now = self.time(frame);
         // A follower keeps the records that were written before its stop.
         let [on_second, on_third, on_leader] = [Scene::InSync, Scene::FirstStop, Scene::SecondStop]
-            .map(|scene| self.written_by(self.time(scene.frame())));
+            .map(|scene| self.written_by(self.time(scene.frame()).min(now)));
         let only_on_leader = on_leader - on_third;
 
-        match scene {
+        match self.scene(frame) {
             Scene::InSync => say!(text, FrontInSync, n = on_second),
             Scene::FirstStop if on_third == on_second => {
-                text.sentences([say!(text, FrontFirstStop), self.rejection(text, scene)])
+                text.sentences([say!(text, FrontFirstStop), self.rejection(text, now)])
             }
             Scene::FirstStop => {
                 let n = on_third - on_second;
                 say!(text, FrontMisses, n, rule = self.acks_rule(text))
             }
             Scene::SecondStop => {
-                let writes = if only_on_leader == 0 {
-                    self.rejection(text, scene)
-                } else {
-                    say!(text, FrontOnlyLeaderHas, n = only_on_leader)
+                let writes = match only_on_leader {
+                    0 => self.rejection(text, now),
+                    1 => say!(text, FrontOnlyLeaderHasOne),
+                    n => say!(text, FrontOnlyLeaderHas, n),
                 };
                 text.sentences([say!(text, FrontSecondStop), writes])
             }
             Scene::Crash => {
+                let [.., restart] = SCRIPT_STEPS;
+                let followers = if now < restart {
+                    say!(text, FrontCrash)
+                } else {
+                    say!(text, FrontCrashAndRestart)
+                };
                 let copies = if only_on_leader > 0 {
                     say!(text, FrontNeitherHas, n = only_on_leader)
                 } else if on_second < on_leader {
@@ -178,7 +185,7 @@ impl Stage {
                 } else {
                     say!(text, FrontBothHave, n = on_leader)
                 };
-                text.sentences([say!(text, FrontCrash), copies])
+                text.sentences([followers, copies])
             }
             Scene::Election => self.explain_election(text, on_leader),
         }
@@ -209,8 +216,8 @@ impl Stage {
         }
     }
 
-    fn rejection(&self, text: &Text, scene: Scene) -> String {
-        let status = self.run.index().at(self.time(scene.frame()));
+    fn rejection(&self, text: &Text, now: Millis) -> String {
+        let status = self.run.index().at(now);
         let min = self.run.script.settings().min_insync_replicas;
         say!(text, FrontRejects, min, n = status.partition.isr.len())
     }

@@ -2,36 +2,36 @@ use highwater_core::kafka::ids::{BrokerId, Millis};
 use highwater_core::kafka::settings::Acks;
 use highwater_core::sim::RecordVerdict;
 use highwater_core::sim::matrix::combinations;
-use highwater_diagram::part::Parts;
 use highwater_i18n::every_language;
 use highwater_i18n::impact::duration;
 use highwater_summary::ElectionKind;
 
 use super::*;
 use crate::session::comparison::toggles_as_overrides;
-use crate::session::{Command, views};
-
-pub(super) fn front_page() -> Session {
-    Session::from_link(&link::query_or_front_page(""))
-}
+use crate::session::{Command, Session, views};
 
 /// Reaches every combination of the toggles as a reader does, by one flip after another.
-pub(super) fn every_combination() -> Vec<Session> {
-    let mut session = front_page();
-    let mut sessions = Vec::new();
-    for toggles in combinations(&session.scenario().settings.clone()) {
+pub(super) fn every_combination() -> Vec<Arc<RunResult>> {
+    let puzzle = Puzzle::default();
+    let mut run = puzzle.open("");
+    let mut runs = Vec::new();
+    for toggles in combinations(puzzle.start.script.settings()) {
         for (name, value) in toggles_as_overrides(toggles).pairs() {
-            session.apply(Command::ChangeSettings(SettingsChange::of(name, value)));
+            let toggle = Toggle::from_name(name).unwrap();
+            if toggle.value(run.script.settings()) != value {
+                run = puzzle.flip(&run, toggle, value);
+            }
+            assert_eq!(toggle.value(run.script.settings()), value);
         }
-        sessions.push(session.clone());
+        runs.push(run.clone());
     }
-    assert_eq!(sessions.len(), 36);
-    sessions
+    assert_eq!(runs.len(), 36);
+    runs
 }
 
-pub(super) fn values(session: &Session) -> String {
+pub(super) fn values(run: &RunResult) -> String {
     Toggle::ALL
-        .map(|toggle| toggle.value(&session.scenario().settings))
+        .map(|toggle| toggle.value(run.script.settings()))
         .join(" ")
 }
 
@@ -140,23 +140,21 @@ fn longest_outages(run: &RunResult) -> [Millis; 2] {
 
 #[test]
 fn every_reply_is_true_in_every_language_and_only_elr_solves_the_puzzle() {
-    let puzzle = Puzzle::new(&front_page());
+    let puzzle = Puzzle::default();
     let languages = every_language();
     let mut solutions = Vec::new();
 
-    for session in every_combination() {
-        let run = session.result();
-        assert!(is_open(&session), "{}", values(&session));
+    for run in &every_combination() {
         for text in &languages {
             let reply = puzzle.reply(text, run);
-            let place = format!("{}: {reply:?}", values(&session));
+            let place = format!("{}: {reply:?}", values(run));
 
             check_headline(text, &reply, run, &place);
             check_explanation(text, &reply, [&puzzle.start, run], &place);
             assert!(!names_a_record(&reply.explanation), "{place}");
         }
         if puzzle.judge(run) == PuzzleState::Solved {
-            solutions.push(values(&session));
+            solutions.push(values(run));
         }
     }
 
@@ -165,7 +163,7 @@ fn every_reply_is_true_in_every_language_and_only_elr_solves_the_puzzle() {
 
 #[test]
 fn the_opening_words_state_the_facts_of_the_run() {
-    let puzzle = Puzzle::new(&front_page());
+    let puzzle = Puzzle::default();
     let start = &puzzle.start;
     let english = Text::english();
     let opening = puzzle.reply(&english, start);
@@ -243,6 +241,7 @@ fn the_opening_words_state_the_facts_of_the_run() {
 
 #[test]
 fn the_reply_gives_the_result_of_a_flip() {
+    let puzzle = Puzzle::default();
     for (flip, expected) in [
         ("acks=1", "The same 10 are lost, and 10 more."),
         ("acks=1&elr=on", "The original 10 are saved, but later"),
@@ -253,8 +252,7 @@ fn the_reply_gives_the_result_of_a_flip() {
         ("unclean=false", "writes stop for 23.1 s instead of 15.5 s"),
         ("elr=on", "at no extra cost!"),
     ] {
-        let session = Session::from_link(&format!("?scenario=four-toggles-traffic&{flip}&v=1"));
-        let reply = Puzzle::new(&session).reply(&Text::english(), session.result());
+        let reply = puzzle.reply(&Text::english(), &puzzle.open(&format!("?{flip}")));
         assert!(reply.explanation.contains(expected), "{flip}: {reply:?}");
     }
 }
@@ -273,53 +271,90 @@ fn elr_is_on_by_default_since_the_release_that_the_reply_names() {
 
 #[test]
 fn the_page_opens_on_an_untouched_puzzle_with_one_run() {
-    let session = front_page();
-    let puzzle = Puzzle::new(&session);
-    assert!(Arc::ptr_eq(&puzzle.start, session.result()));
-    assert_eq!(puzzle.judge(session.result()), PuzzleState::Untouched);
+    let puzzle = Puzzle::default();
+    for query in ["", "?lang=ko&utm_source=chat"] {
+        assert!(Arc::ptr_eq(&puzzle.start, &puzzle.open(query)));
+    }
+    assert_eq!(puzzle.judge(&puzzle.start), PuzzleState::Untouched);
 }
 
 #[test]
-fn a_run_that_the_toggles_cannot_reach_is_not_the_puzzle() {
+fn no_address_opens_a_run_that_the_toggles_cannot_reach() {
+    let puzzle = Puzzle::default();
     for query in [
         "scenario=four-toggles",
         "scenario=four-toggles-traffic&retries=0",
         "scenario=four-toggles-traffic&version=3.6",
         "scenario=four-toggles-traffic&min.insync.replicas=4",
     ] {
-        let session = Session::from_link(&format!("?{query}&v=1"));
-        assert_eq!(session.opened().unwrap().mistakes, [], "{query}");
-        assert!(!is_open(&session), "{query}");
+        let run = puzzle.open(&format!("?{query}&v=1"));
+        assert!(Arc::ptr_eq(&puzzle.start, &run), "{query}");
+    }
+}
+
+/// Up to 0.2.0, a session wrote the front page's address, which history entries still have.
+#[test]
+fn the_page_reopens_the_address_that_a_session_writes_after_the_same_flips() {
+    let puzzle = Puzzle::default();
+    let mut session = Session::from_link(&link::query_or_front_page(""));
+    for run in every_combination() {
+        for (name, value) in toggle_values(run.script.settings()).pairs() {
+            let toggle = Toggle::from_name(name).unwrap();
+            if toggle.value(&session.scenario().settings) != value {
+                session.apply(Command::ChangeSettings(SettingsChange::of(name, value)));
+            }
+        }
+
+        let address = session.link(Some("en"));
+        assert_eq!(values(&puzzle.open(&address)), values(&run), "{address}");
+        assert_eq!(&**session.scenario(), run.script.scenario(), "{address}");
     }
 }
 
 #[test]
 fn the_links_after_a_flip_keep_the_toggles() {
-    for session in test_sample::of(every_combination()) {
-        let address = session.link(None);
-        let reopened = Session::from_link(&address);
-        assert!(is_open(&reopened), "{address}");
-        assert_eq!(values(&reopened), values(&session));
+    let puzzle = Puzzle::default();
+    for run in test_sample::of(every_combination()) {
+        let settings = run.script.settings();
+        let address = puzzle.address(&run, Locale::Ko);
+        assert_eq!(values(&puzzle.open(&address)), values(&run));
+        assert!(!link::opens_front_page(&address), "{address}");
 
-        let story = Session::from_link(&story_link(&session.scenario().settings, Locale::Ko));
+        let story = Session::from_link(&story_link(settings, Locale::Ko));
         assert_eq!(story.opened().unwrap().mistakes, []);
         assert_eq!(views::timeline_view(&story), TimelineView::Story);
         assert_eq!(story.result().verdict.records.len(), 3);
-        assert_eq!(values(&story), values(&session));
+        assert_eq!(values(story.result()), values(&run));
         assert_eq!(story.playhead(), story.begin());
 
-        let link = lab_link(&session.scenario().settings, Locale::Ko);
-        let lab = Session::from_link(&link);
-        assert_ne!(link, session.link(Some("ko")));
-        assert_eq!(lab.opened().unwrap().mistakes, []);
-        assert_eq!(lab.result().answer(), session.result().answer());
-        assert_eq!(values(&lab), values(&session));
+        let to_lab = [lab_link, plain_lab_link].map(|link| link(settings, Locale::Ko));
+        assert!(!to_lab.contains(&address));
+        for link in to_lab.iter().chain([&address]) {
+            let lab = Session::from_link(link);
+            assert_eq!(lab.opened().unwrap().mistakes, []);
+            assert_eq!(lab.result().answer(), run.answer());
+            assert_eq!(values(lab.result()), values(&run));
+        }
+    }
+}
+
+#[test]
+fn the_charts_are_those_of_the_lab() {
+    let english = Text::english();
+    for run in test_sample::of(every_combination()) {
+        let lab = Session::from_link(&lab_link(run.script.settings(), Locale::En));
+        let [own, labs] = [
+            charts(&english, &run),
+            views::charts(&english, &lab, Parts::ALL),
+        ]
+        .map(|charts| charts.svg_within(0, 960, 280).markup);
+        assert_eq!(own, labs, "{}", values(&run));
     }
 }
 
 #[test]
 fn the_charts_fill_a_given_height() {
-    let charts = views::charts(&Text::english(), &front_page(), Parts::ALL);
+    let charts = charts(&Text::english(), &Puzzle::default().start);
     for width in [350, 900] {
         for height in (420..800).step_by(37) {
             let drawn = charts.svg_within(0, width, height).height;

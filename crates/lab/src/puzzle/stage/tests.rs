@@ -7,11 +7,12 @@ use highwater_diagram::cluster::records::RowMark;
 use highwater_i18n::every_language;
 
 use super::*;
-use crate::puzzle::tests::{every_combination, front_page, names_a_record, numbers_in, values};
+use crate::puzzle::Puzzle;
+use crate::puzzle::tests::{every_combination, names_a_record, numbers_in, values};
 
 const BROKERS: [BrokerId; 3] = [BrokerId(1), BrokerId(2), BrokerId(3)];
 
-/// The state of a run in one scene. Up to the election, record `n` is at offset `n - 1`, so a log's
+/// The state of a run in one frame. Up to the election, record `n` is at offset `n - 1`, so a log's
 /// length says which records it has.
 struct Facts<'a> {
     run: &'a RunResult,
@@ -27,7 +28,7 @@ struct Facts<'a> {
 }
 
 impl<'a> Facts<'a> {
-    fn new(stage: &'a Stage, scene: Scene) -> Facts<'a> {
+    fn new(stage: &'a Stage, frame: Frame) -> Facts<'a> {
         let run = &*stage.run;
         let lengths_at = |at| {
             let state = run.run.at(Instant::end_of(at));
@@ -36,10 +37,12 @@ impl<'a> Facts<'a> {
         let before_election = lengths_at(Millis(20_000));
         let total = before_election[0];
 
-        let at = stage.time(scene.frame());
+        let at = stage.time(frame);
         let state = run.run.at(Instant::end_of(at));
         let partition = &state.cluster().controller.partition;
-        let kept = before_election[partition.leader.unwrap().0 as usize - 1];
+        let kept = partition
+            .leader
+            .map_or(total, |id| before_election[id.0 as usize - 1]);
         Facts {
             run,
             at,
@@ -99,11 +102,11 @@ impl<'a> Facts<'a> {
 }
 
 fn for_every_scene(check: impl Fn(&Stage, Scene, &Facts<'_>, &str)) {
-    for session in every_combination() {
-        let stage = Stage::new(session.result().clone()).unwrap();
+    for run in every_combination() {
+        let stage = Stage::new(run.clone()).unwrap();
         for scene in Scene::ALL {
-            let place = format!("{}, {scene:?}", values(&session));
-            check(&stage, scene, &Facts::new(&stage, scene), &place);
+            let place = format!("{}, {scene:?}", values(&run));
+            check(&stage, scene, &Facts::new(&stage, scene.frame()), &place);
         }
     }
 }
@@ -297,13 +300,13 @@ fn the_sentences_state_the_facts_of_their_scene_in_every_language() {
     };
 
     for_every_scene(|stage, scene, facts, place| {
-        let english = stage.sentence(&languages[0], scene);
+        let english = stage.sentence(&languages[0], scene.frame());
         for phrase in expected_phrases(stage, scene, facts, place) {
             assert!(english.contains(&phrase), "{place}: {english} / {phrase}");
         }
 
         for text in &languages {
-            let sentence = stage.sentence(text, scene);
+            let sentence = stage.sentence(text, scene.frame());
             assert!(!names_a_record(&sentence), "{place}: {sentence}");
             assert_eq!(
                 sorted_numbers(&sentence),
@@ -316,7 +319,7 @@ fn the_sentences_state_the_facts_of_their_scene_in_every_language() {
 
 #[test]
 fn each_scene_ends_just_before_the_next_step_of_the_script() {
-    let stage = Stage::new(front_page().result().clone()).unwrap();
+    let stage = Stage::new(Puzzle::default().open("")).unwrap();
     assert_eq!(stage.run.times[1..5], SCRIPT_STEPS);
     assert_eq!(
         Scene::ALL.map(|scene| stage.time(scene.frame()).0),
@@ -353,18 +356,51 @@ fn play_takes_about_fifteen_seconds_and_rests_on_each_scene() {
 #[test]
 fn play_shows_no_loss_and_no_election_before_the_last_scene() {
     let english = Text::english();
-    for session in test_sample::of(every_combination()) {
-        let stage = Stage::new(session.result().clone()).unwrap();
+    for run in test_sample::of(every_combination()) {
+        let stage = Stage::new(run.clone()).unwrap();
         for scene in Scene::ALL {
             assert_eq!(stage.scene(scene.frame()), scene);
         }
 
         for (frame, _) in played_frames(true) {
-            let place = format!("{}, {frame:?}", values(&session));
+            let place = format!("{}, {frame:?}", values(&run));
             assert!(stage.scene(frame) < Scene::Election, "{place}");
             let rows = stage.rows(&english, frame);
             let mut labels = rows.iter().filter_map(label);
             assert!(!labels.any(|(_, is_about_loss)| is_about_loss), "{place}");
+        }
+    }
+}
+
+#[test]
+fn during_play_the_sentence_counts_what_the_rows_show() {
+    let english = Text::english();
+    for run in every_combination() {
+        let stage = Stage::new(run.clone()).unwrap();
+        for (frame, _) in played_frames(true) {
+            let facts = Facts::new(&stage, frame);
+            let rows = stage.rows(&english, frame);
+            let missed = |broker: usize| {
+                let cells = rows[broker].cells.iter();
+                cells.filter(|cell| **cell == Cell::Missed).count()
+            };
+
+            let in_sync = facts.isr.len();
+            let expected = match (stage.scene(frame), missed(2), missed(3)) {
+                (Scene::InSync, ..) => format!("has {} records", rows[1].cells.len()),
+                (Scene::FirstStop | Scene::SecondStop, ..) if facts.rejects_writes() => {
+                    format!("only {in_sync} replica")
+                }
+                (Scene::FirstStop, 1, _) => "has missed 1 record.".to_owned(),
+                (Scene::FirstStop, n, _) => format!("has missed {n} records."),
+                (Scene::SecondStop, _, 1) => "only the leader has the last record".to_owned(),
+                (Scene::SecondStop, _, n) => format!("only the leader has the last {n} records"),
+                _ if facts.is_up[1] => "Brokers 2 and 3 are back".to_owned(),
+                _ => "Brokers 2 and 3 will be back".to_owned(),
+            };
+            let sentence = stage.sentence(&english, frame);
+            let place = format!("{}, {frame:?}", values(&run));
+            assert!(sentence.contains(&expected), "{place}: {sentence}");
         }
     }
 }

@@ -7,15 +7,15 @@ use std::sync::Arc;
 
 use highwater_core::kafka::ids::Millis;
 use highwater_diagram::charts::{ChartDrawing, Charts};
-use highwater_diagram::part::Parts;
 use highwater_i18n::say;
-use highwater_lab::session::views;
+use highwater_lab::puzzle;
+use highwater_lab::session::RunResult;
 use leptos::html::Div;
 use leptos::prelude::*;
 
 use crate::browser::observe::use_width;
 use crate::i18n::use_text;
-use crate::store::{shared_memo, use_lab};
+use crate::store::shared_memo;
 
 /// The CSS class of each drawing, and its width and height in px before scaling.
 const SIZES: [(&str, u32, u32); 4] = [
@@ -26,12 +26,9 @@ const SIZES: [(&str, u32, u32); 4] = [
 ];
 
 #[component]
-pub fn FrontCharts(playhead: Memo<Option<Millis>>) -> impl IntoView {
-    let lab = use_lab();
+pub fn FrontCharts(run: Signal<Arc<RunResult>>, playhead: Memo<Option<Millis>>) -> impl IntoView {
     let text = use_text();
-    let charts = shared_memo(move || {
-        Arc::new(lab.with_content(|session| views::charts(text, session, Parts::ALL)))
-    });
+    let charts = shared_memo(move || Arc::new(puzzle::charts(text, &run.get())));
 
     let label = move || {
         say!(

@@ -1,17 +1,19 @@
 //! The front page's stage: one sentence, the record rows, and the scenes beside Play.
 
+use std::sync::Arc;
+
 use gloo_timers::callback::Timeout;
 use highwater_i18n::{Text, say};
 use highwater_lab::puzzle::stage::{Cell, Frame, Role, Row, Scene, Stage};
+use highwater_lab::session::RunResult;
 use leptos::prelude::*;
 
 use crate::browser::root::prefers_reduced_motion;
 use crate::components::playback::play_or_pause;
 use crate::i18n::use_text;
 use crate::route::AUTOPLAY_FRAGMENT;
-use crate::store::use_lab;
 
-/// The stage's position in the run. It is not the session's playhead, so it changes no address.
+/// The stage's position in the run. It is not part of the address.
 #[derive(Clone, Copy)]
 pub struct Player {
     pub frame: RwSignal<Frame>,
@@ -20,15 +22,14 @@ pub struct Player {
 
 impl Player {
     /// Starts on the last scene, and returns there when the run changes.
-    pub fn new() -> Player {
-        let lab = use_lab();
+    pub fn new(run: Signal<Arc<RunResult>>) -> Player {
         let player = Player {
             frame: RwSignal::new(Frame::LAST),
             is_playing: RwSignal::new(false),
         };
 
         Effect::watch(
-            move || lab.run.track(),
+            move || run.track(),
             move |(), _, _| player.stop_at(Frame::LAST),
             false,
         );
@@ -75,7 +76,12 @@ impl Player {
 pub fn StageView(stage: Signal<Option<Stage>>, player: Player) -> impl IntoView {
     let text = use_text();
     let scene = Memo::new(move |_| Some(stage.get()?.scene(player.frame.get())));
-    let sentence = move || Some(stage.get()?.sentence(text, scene.get()?));
+    let sentence = Memo::new(move |_| Some(stage.get()?.sentence(text, player.frame.get())));
+    // A screen reader waits for the scene, instead of announcing each count on the way to it.
+    let is_counting = move || {
+        let is_on_scene = scene.get().map(Scene::frame) == Some(player.frame.get());
+        (player.is_playing.get() && !is_on_scene).then_some("true")
+    };
     let columns = move || format!("--columns:{}", stage.get().map_or(1, |it| it.columns()));
     let rows = move || {
         let rows = stage.get()?.rows(text, player.frame.get());
@@ -97,7 +103,14 @@ pub fn StageView(stage: Signal<Option<Stage>>, player: Player) -> impl IntoView 
 
     view! {
         <section class="front-stage stage" aria-label=say!(text, ClusterName)>
-            <p class="front-sentence" role="status" aria-label=say!(text, FrontScene)>{sentence}</p>
+            <p
+                class="front-sentence"
+                role="status"
+                aria-label=say!(text, FrontScene)
+                aria-busy=is_counting
+            >
+                {sentence}
+            </p>
             <div class="front-rows" style=columns>{rows}</div>
             <div class="front-scenes" role="group" aria-label=say!(text, PlayerName)>
                 <button type="button" class="btn" on:click=move |_| player.play_or_pause()>

@@ -1,10 +1,10 @@
 //! Writes `index.html`, with the front page in every language. `src/boot/first-screen.js` selects
-//! the language.
+//! the language. The lab has the same file, and replaces its content.
 
 use anyhow::Result;
 use highwater::components::footer::Footer;
 use highwater::components::header::Header;
-use highwater::pages::lab::LabPage;
+use highwater::pages::front::FrontPage;
 use highwater::route::Route;
 use highwater_i18n::{Locale, say};
 use leptos::prelude::*;
@@ -15,7 +15,7 @@ use crate::site::{self, Site};
 pub fn write(site: &Site) -> Result<()> {
     let text = site::text(Locale::En);
     let page = PageMetadata {
-        route: Route::Lab,
+        route: Route::Front,
         locale: Locale::En,
         title: say!(text, FrontQuestion),
         description: "Watch a simulated Kafka cluster lose ten acknowledged records, and save them with one setting. Then break a running cluster yourself.".to_owned(),
@@ -23,7 +23,7 @@ pub fn write(site: &Site) -> Result<()> {
     };
 
     let translations = [Locale::Ko, Locale::Zh].map(|locale| {
-        let html = site::render(Route::Lab, locale, || {
+        let html = site::render(Route::Front, locale, || {
             view! {
                 <div id="header"><Header /></div>
                 <div id="app"><FirstScreen /></div>
@@ -50,5 +50,5 @@ pub fn write(site: &Site) -> Result<()> {
 
 #[component]
 fn FirstScreen() -> impl IntoView {
-    view! { <UntilReady><LabPage /></UntilReady> }
+    view! { <UntilReady><FrontPage /></UntilReady> }
 }
