@@ -322,8 +322,9 @@ fn describe_side_effect(text: &Text, cost: &ChangeCost) -> String {
             text.join(Key::AnswerNotes, &mut writes.into_iter().chain(others))
         }
         ChangeCost::NewRecordsHidden => say!(text, AnswerNothingNewReadable),
-        ChangeCost::MayHaveCopies(1) => say!(text, CostMayHaveOneCopy),
+        ChangeCost::MayAckOneCopy => say!(text, CostMayHaveOneCopy),
         ChangeCost::MayHaveCopies(n) => say!(text, CostMayHaveCopies, n = *n),
+        ChangeCost::NoSpareReplica => say!(text, CostNoSpareReplica),
         ChangeCost::MayElectStaleReplica => say!(text, CostStaleLeader),
         ChangeCost::WeakerDurability => say!(text, CostRisk),
         ChangeCost::UnreadableRecords => say!(text, CostHidden),

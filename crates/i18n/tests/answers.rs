@@ -597,7 +597,12 @@ fn a_reset_is_the_cause_of_the_records_that_it_skips() {
     };
     let (latest, earliest) = (verdict(""), verdict("auto.offset.reset=earliest"));
     assert!(latest.contains("reset to the end, offset 7"), "{latest}");
-    assert!(!earliest.contains("reset"), "{earliest}");
+    assert!(!earliest.contains("reset to the end"), "{earliest}");
+    assert!(
+        earliest.contains("reset to offset 0 and read m1–m5 again"),
+        "{earliest}"
+    );
+    assert!(!latest.contains("again"), "{latest}");
 }
 
 #[test]

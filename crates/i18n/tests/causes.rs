@@ -1015,3 +1015,112 @@ fn a_lost_quorum_shows_under_the_tiles_even_beside_a_loss() {
         assert!(short.matches(". ").count() <= 1, "{short}");
     }
 }
+
+/// Runs `steps` under a retrying producer's traffic, and returns the cause with the answer.
+fn under_traffic(settings: &str, steps: &str) -> (String, Answer) {
+    let answer = answer_of(&format!(
+        "set client=java {settings} / at 0 traffic every 500ms for 90s / {steps}"
+    ));
+    (explain_cause(&Text::english(), &answer), answer)
+}
+
+#[test]
+fn a_candidate_is_warned_of_exactly_if_its_election_loses_records() {
+    let steps = "at 3s stop 2 / at 6s stop 3 / at 25s stop 1";
+    for (settings, is_risky) in [
+        ("acks=0 min.isr=3", true),
+        ("acks=1 min.isr=3", true),
+        ("acks=all min.isr=3", false),
+        ("min.isr=1 unclean=true elr=off", true),
+        ("min.isr=1 elr=off", false),
+    ] {
+        let (_, answer) = under_traffic(settings, steps);
+        let cause = short_cause(&Text::english(), &answer);
+        let warning = "Only broker 1 has all of m7–m50, so electing broker 2 or 3 would lose data.";
+        assert_eq!(cause.contains("would lose data"), is_risky, "{cause}");
+        assert_eq!(cause.contains(warning), is_risky, "{cause}");
+
+        for (broker, loses) in [(1, false), (2, is_risky), (3, is_risky)] {
+            let (_, after) = under_traffic(settings, &format!("{steps} / at 40s start {broker}"));
+            let has_loss = after.severity(Part::Data) == Severity::Loss;
+            assert_eq!(has_loss, loses, "{settings}, broker {broker}");
+        }
+    }
+}
+
+#[test]
+fn a_failover_stops_both_clients_even_if_one_has_a_longer_outage() {
+    for client in ["producer", "consumer"] {
+        let steps = format!(
+            "at 2s kill 1 / at 15s start 1 / at 26s cut {client} 2 / at 80s heal-link {client} 2"
+        );
+        let (cause, _) = under_traffic("", &steps);
+        let failover = "Broker 1 crashed at 2 s, and writes and reads waited for the controller";
+        assert!(cause.starts_with(failover), "{cause}");
+    }
+}
+
+#[test]
+fn a_fault_that_only_prolonged_an_outage_is_named() {
+    let steps = "at 5497ms kill 3 / at 12843ms cut 1 2 / at 23130ms kill 1 / at 24s heal-link 1 2";
+    let (cause, _) = under_traffic("", steps);
+    assert!(cause.contains("cut off from broker 2 at 12.8 s"), "{cause}");
+}
+
+#[test]
+fn a_stall_is_named_if_it_outlasts_the_repair_of_its_broker() {
+    for (fault, repair) in [("kill", "start"), ("freeze", "thaw"), ("isolate", "heal")] {
+        let steps = format!("at 2s {fault} 3 / at 5s pause-fetch 3 / at 20s stop 2");
+        let (cause, _) = under_traffic("", &steps);
+        assert!(cause.contains("broker 3 stalled at 5 s"), "{cause}");
+
+        let steps = format!("{steps} / at 30s {repair} 3");
+        assert!(under_traffic("", &steps).1.writes.endless, "{fault}");
+        let steps = format!("{steps} / after 1s resume-fetch 3");
+        assert!(!under_traffic("", &steps).1.writes.endless, "{fault}");
+    }
+}
+
+#[test]
+fn a_handover_over_slow_links_is_no_followers_fault() {
+    for (settings, steps) in [
+        ("link.latency=60ms", "at 4.1s stop 1"),
+        ("link.latency=150ms", "at 4.3s stop 1"),
+        ("link.latency=60ms version=3.6", "at 4s stop 1"),
+        ("link.latency=60ms acks=1", "at 4.2s stop 1"),
+    ] {
+        assert_eq!(
+            under_traffic(settings, steps).0,
+            "Broker 1 shut down, and the wait was due to the handover to new leader 2.",
+            "{settings}"
+        );
+    }
+
+    let steps = "at 4s pause-fetch 3 / at 4s stop 1 / at 4.4s resume-fetch 3";
+    let (cause, _) = under_traffic("link.latency=60ms", steps);
+    assert!(cause.contains("Broker 3 stalled"), "{cause}");
+}
+
+#[test]
+fn the_only_replica_is_named_in_every_release() {
+    for version in ["0.10", "1.0", "2.8", "4.1"] {
+        let settings = format!("version={version} rf=1 min.isr=1 unclean=true");
+        let (cause, _) = under_traffic(&settings, "at 2s kill 1 / at 60s start 1");
+        assert!(cause.contains("which has the only replica"), "{cause}");
+    }
+}
+
+#[test]
+fn a_join_at_a_stale_hw_is_blamed_only_where_the_release_allows_it() {
+    for (version, is_allowed) in [("0.11", true), ("1.1", true), ("2.1", false)] {
+        let answer = answer_of(&format!(
+            "set version={version} replicas=2,3,1 fetch=manual / start leader=1 epoch=0 isr=1,2 /   \
+             broker 1 log=0:9 hw=9 /   broker 2 log=0:9 hw=9 /   broker 3 log=0:9 hw=9 / \
+             then produce 3 / then fetch 2 / then fetch 2 lose=response / then elect preferred / \
+             then fetch 3 lose=response / then kill 2 / then await-fenced 2"
+        ));
+        let cause = explain_cause(&Text::english(), &answer);
+        assert_eq!(cause.contains("KAFKA-7128"), is_allowed, "{cause}");
+        assert_eq!(answer.data.lost_records().len() == 3, is_allowed, "{cause}");
+    }
+}

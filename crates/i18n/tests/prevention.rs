@@ -98,7 +98,8 @@ fn costs_cover_every_outage_of_the_run() {
 fn a_loss_that_becomes_a_reported_failure_says_so() {
     assert_lines(&[(
         "acks-0-to-all",
-        "The loss would be prevented by: acks=all (m2 fails with an error instead)",
+        "The loss would be prevented by: acks=all (m2 fails with an error instead) · \
+         acks=1 (m2 fails with an error instead)",
     )]);
 }
 
@@ -124,7 +125,7 @@ fn remedies_start_from_the_values_of_config_steps() {
     assert_lines(&[
         (
             "min-isr-set-by-a-step",
-            "The lasting outage would be prevented by: replication factor 2 (1 more broker is needed) / \
+            "The lasting outage would be prevented by: replication factor 2 (restarting any replica then stops writes, 1 more broker is needed) / \
              To keep writing, with a trade-off: min.insync.replicas=1, also in the script's config steps (a record may then have one copy) · \
              acks=1 (a record may then have one copy)",
         ),
@@ -267,7 +268,7 @@ fn a_trade_off_is_offered_only_if_it_loses_nothing_in_this_run() {
 fn hidden_records_get_a_lower_min_isr_as_a_trade_off() {
     assert_lines(&[(
         "set acks=1 / then stop 2,3 / then produce",
-        "Hidden records would be prevented by: replication factor 4 (1 more broker is needed) / To keep reading, with a trade-off: min.insync.replicas=1 (a record may then have one copy)",
+        "Hidden records would be prevented by: replication factor 4 (1 more broker is needed) / To keep reading, with a trade-off: min.insync.replicas=1 (a committed record may then have only 1 copy)",
     )]);
 }
 
@@ -276,7 +277,7 @@ fn each_problem_gets_its_standard_cure() {
     assert_lines(&[
         (
             "remedy-untried",
-            "Hidden records would be prevented by: replication factor 3 (1 more broker is needed) / To keep reading, with a trade-off: min.insync.replicas=1 (a record may then have one copy)",
+            "Hidden records would be prevented by: replication factor 3 (1 more broker is needed) / To keep reading, with a trade-off: min.insync.replicas=1 (a committed record may then have only 1 copy)",
         ),
         (
             "set retries=5 / at 1s produce lose=request / after 0 produce",
@@ -404,12 +405,12 @@ fn a_remedy_for_hidden_records_says_when_they_arrive() {
         ),
         (
             "set acks=1 min.isr=3 / at 1s pause-fetch 3 / at 2s produce",
-            "Hidden records would be prevented by: replication factor 4 (records arrive up to 43 s late, 1 more broker is needed) / To keep reading, with a trade-off: min.insync.replicas=2 (records arrive up to 43 s late, a record may then have one copy)",
+            "Hidden records would be prevented by: replication factor 4 (records arrive up to 43 s late, 1 more broker is needed) / To keep reading, with a trade-off: min.insync.replicas=2 (records arrive up to 43 s late, a committed record may then have only 2 copies)",
         ),
         // The record waits in the producer until the election.
         (
             "set client=java acks=1 min.isr=3 / at 1s kill 1 / at 2s produce",
-            "Hidden records would be prevented by: replication factor 4 (records arrive up to 8.2 s late, 1 more broker is needed) / To keep reading, with a trade-off: min.insync.replicas=2 (records arrive up to 8.2 s late, a record may then have one copy)",
+            "Hidden records would be prevented by: replication factor 4 (records arrive up to 8.2 s late, 1 more broker is needed) / To keep reading, with a trade-off: min.insync.replicas=2 (records arrive up to 8.2 s late, a committed record may then have only 2 copies)",
         ),
         (
             "set version=3.2 broker.rack=1:a,2:b,3:c client.rack=c acks=1 / at 1s hold-metadata 3 / at 1s cut 1 3 / at 2s produce",
@@ -507,4 +508,36 @@ fn a_remedy_promises_no_more_than_its_run_shows() {
              instead, writes and reads stay stopped)",
         ),
     ]);
+}
+
+#[test]
+fn a_lower_min_isr_is_not_charged_with_the_price_of_acks() {
+    let line = |acks| {
+        let script = format!("set rf=4 min.isr=4 acks={acks} / then stop 2 / then produce");
+        prevention::format_remedy_lines(&Text::english(), &search(&script).unwrap()).concat()
+    };
+    for acks in ["0", "1", "all"] {
+        let price = "min.insync.replicas=3 (a committed record may then have only 3 copies)";
+        assert!(line(acks).contains(price), "{}", line(acks));
+    }
+}
+
+#[test]
+fn a_remedy_that_leaves_no_spare_replica_says_so() {
+    let script = "set version=3.6 client=java brokers=1,2,3,4 rf=2 min.isr=3 / then produce";
+    assert_lines(&[(
+        script,
+        "The lasting outage would be prevented by: replication factor 3 (restarting any replica then stops writes) / \
+         To keep writing, with a trade-off: min.insync.replicas=2 (a committed record may then have only 2 copies, \
+         restarting any replica then stops writes) · acks=1 (a record may then have one copy)",
+    )]);
+
+    let restarted = script.replace("rf=2", "rf=3") + " / then stop 3 / then produce";
+    assert!(search(&restarted).unwrap().problem.is_outage());
+}
+
+#[test]
+fn acks_1_is_offered_if_it_saves_what_acks_0_loses() {
+    let script = "set client=java acks=0 / at 0 traffic every 1s for 10s / at 2.5s stop 1";
+    assert_lines(&[(script, "The loss would be prevented by: acks=all · acks=1")]);
 }

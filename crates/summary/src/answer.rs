@@ -197,7 +197,7 @@ fn common_failure(facts: Facts<'_>) -> Option<SendFailure> {
 }
 
 impl Answer {
-    /// Whether the next election decides if some records are lost.
+    /// Whether some records will be lost unless a replaced leader wins the next election.
     pub fn has_endangered_records(&self) -> bool {
         self.reasons.iter().any(|it| {
             matches!(

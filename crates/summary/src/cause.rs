@@ -12,6 +12,7 @@ mod blame;
 mod clients;
 mod eligibility;
 mod followers;
+mod handover;
 mod leader;
 mod old_leader;
 mod ranking;
@@ -25,10 +26,10 @@ use highwater_core::sim::impact::Blocker;
 
 pub(crate) use blame::{
     faults_behind, faults_that_began, faults_that_began_loss, faults_that_excluded,
-    lasting_faults_of,
+    faults_that_prolonged, lasting_faults_of,
 };
 pub use eligibility::{Candidacy, Exclusion, ExclusionReason};
-pub(crate) use leader::{expired_session, session_timeout};
+pub(crate) use leader::{electable_at_end, expired_session, session_timeout};
 pub(crate) use ranking::{causes_of, is_major_part};
 pub(crate) use transaction::HangingTransaction;
 
@@ -88,6 +89,8 @@ pub enum WaitReason {
     UncleanTimer,
     /// The elected leader had not received its metadata.
     LateMetadata(BrokerId),
+    /// A working leader gave way to another, and the messages of that change were under way.
+    Handover { from: BrokerId, to: BrokerId },
     /// The ISR was below the minimum, because these replicas had left it.
     SmallIsr { missing: BrokerSet, min: u32 },
     /// `min.insync.replicas` exceeds the number of replicas.

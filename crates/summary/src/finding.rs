@@ -155,6 +155,13 @@ pub enum Finding {
         broker: BrokerId,
         records: Records,
     },
+    /// The run ends without a leader, and only the `keepers` have all of these records. The
+    /// `candidates` can be elected too, and each lacks some.
+    MissingOnCandidates {
+        candidates: BrokerSet,
+        keepers: BrokerSet,
+        records: Records,
+    },
     /// A fenced or replaced leader went on acknowledging these records.
     KeptAcknowledging {
         broker: BrokerId,
@@ -202,6 +209,8 @@ pub enum Finding {
     },
     /// The loss was caused by this broker truncating to a stale HW.
     TruncatedToHw(BrokerId),
+    /// This broker joined the ISR without the lost records, because a new leader's HW was stale.
+    JoinedAtStaleHw(BrokerId),
     /// The partition has no working leader, and no replica that can be elected has the lost
     /// records. The `wiped` broker lost them with its disk.
     NoElectableCopy {
@@ -273,6 +282,9 @@ pub enum Finding {
     PositionPassed(usize),
     /// A reset to the end of the log (`auto.offset.reset=latest`) made the consumer skip records.
     ResetToLatest(ConsumerReset),
+    /// A reset to the start of the log (`auto.offset.reset=earliest`) made the consumer read these
+    /// records again.
+    ReadAgain(ConsumerReset, Records),
     /// Retention deleted these records.
     Deleted(Records),
     /// These records belong to an aborted transaction.

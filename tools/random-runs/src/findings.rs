@@ -18,6 +18,7 @@ mod start_section;
 mod waits;
 mod window;
 
+use highwater_core::kafka::cause::Rule;
 use highwater_core::kafka::event::{ChangeReason, Election, EventKind, Outcome, Stop};
 use highwater_core::kafka::ids::Millis;
 use highwater_core::kafka::message::Node;
@@ -29,7 +30,7 @@ use highwater_summary::answer::{Data, Period, ReadPause};
 use highwater_summary::{Analysis, BrokerExit, ExitReason, Finding, Part, Summary};
 
 use crate::{Case, timeouts};
-use elections::Damage;
+use elections::{Damage, is_eligible};
 pub(crate) use failures::send_error;
 use history::History;
 pub(crate) use start_section::differing_members;
@@ -292,6 +293,22 @@ fn is_supported(history: &History<'_>, finding: &Finding, delays: &[Period]) -> 
                 && !holds(*broker)
                 && replicas.any(holds)
         }),
+        Finding::MissingOnCandidates {
+            candidates,
+            keepers,
+            records,
+        } => {
+            let end = history.end();
+            let partition = history.partition_at(end);
+            let has_all = |id| records.iter().all(|it| history.holds(id, *it, end));
+            let can_win = |id| is_eligible(partition, id) || history.allowed_unclean_election(end);
+            let mut replicas = partition.replicas.iter();
+            history.final_leader().is_none()
+                && each(records, &|it| is_acked(it) || is_unconfirmed(it))
+                && replicas.all(|id| has_all(*id) == keepers.contains(*id))
+                && !candidates.is_empty()
+                && candidates.iter().all(|id| can_win(id) && !has_all(id))
+        }
         Finding::UnconfirmedRejected(records, why) => each(records, &|record| {
             is_unconfirmed(record) && !is_appended(record) && history.was_misdirected(record, *why)
         }),
@@ -312,6 +329,13 @@ fn is_supported(history: &History<'_>, finding: &Finding, delays: &[Period]) -> 
                 append.broker == *broker && history.was_replaced(*broker, append.event)
             })
         }),
+        Finding::ReadAgain(reset, records) => {
+            let (before, after) = history.run.events.split_at(reset.event.0 as usize);
+            after[0].cause.rule == Rule::ConsumerReset
+                && each(records, &|record| {
+                    history.consumed(record, before) && history.consumed(record, after)
+                })
+        }
         Finding::Deleted(records) => each(records, &|record| history.was_deleted(record)),
         Finding::Data(Data::Duplicated(records, _)) => {
             each(records, &|record| history.appends_of(record).count() > 1)
@@ -355,6 +379,9 @@ fn is_supported(history: &History<'_>, finding: &Finding, delays: &[Period]) -> 
         Finding::PowerLoss(broker) => history.led_after(*broker, Damage::PowerLoss),
         Finding::DiskWiped(broker) => history.led_after(*broker, Damage::DiskWiped),
         Finding::TruncatedToHw(broker) => history.led_after(*broker, Damage::TruncatedToHw),
+        Finding::JoinedAtStaleHw(broker) => {
+            history.joined_below_epoch_start(*broker) && history.led_without_committed_record(*broker)
+        }
         Finding::NoCopyLeft { wiped, unflushed } => history.lost_every_copy(wiped, unflushed),
         Finding::LeaderLacked(broker) => history.led_without_committed_record(*broker),
         Finding::NoElectableCopy { wiped } => {

@@ -94,6 +94,11 @@ fn check_remedy(
         ));
     }
 
+    let mut costs = remedy.costs.iter();
+    if let Some(cost) = costs.find(|cost| !follows_from_settings(cost, script, &changed)) {
+        return Err(format!("{pairs:?} does not have the price {cost:?}"));
+    }
+
     let after = run_until(&changed, remedy.prolonged_to);
     // A loss may remain only if the change turns a silent loss into one of unacknowledged records.
     let leaves_problem = if after.has_lost_record() {
@@ -225,6 +230,26 @@ fn topic_settings_in_force(script: &Script) -> Vec<(u32, bool)> {
     let is_read = settings.rules.reads_unclean_config();
     let effective = |(min, on)| (settings.effective_min_isr(min), on && is_read);
     all.into_iter().map(effective).collect()
+}
+
+/// Whether a cost that only describes the settings is true `after` a change, and new.
+fn follows_from_settings(cost: &ChangeCost, before: &Script, after: &Script) -> bool {
+    let [old, new] = [before, after].map(topic_settings_in_force);
+    let mut minimums = old.iter().zip(&new).map(|(old, new)| (old.0, new.0));
+    let [before, after] = [before, after].map(Script::settings);
+
+    match *cost {
+        ChangeCost::MayAckOneCopy => {
+            before.acks == Acks::All
+                && (after.acks == Acks::Leader || minimums.any(|(old, new)| old > 1 && new == 1))
+        }
+        ChangeCost::MayHaveCopies(n) => minimums.any(|(old, new)| old > n && new == n),
+        ChangeCost::NoSpareReplica => {
+            let last = minimums.next_back().map(|(_, new)| new as usize);
+            after.acks == Acks::All && last == Some(after.replicas.len())
+        }
+        _ => true,
+    }
 }
 
 fn weakens_a_safeguard(before: &Script, after: &Script) -> bool {

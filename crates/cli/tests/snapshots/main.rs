@@ -112,7 +112,7 @@ fn reported_incidents_keep_their_corrections() {
             "former-leader-unexplained",
             &["no working leader, and only former leader 1 has m6–m120"],
         ),
-        ("idle-stall-listed", &["Broker 2 froze at 5 s. "]),
+        ("idle-stall-listed", &["broker 2 stalled at 20 s. "]),
         (
             "links-and-broker",
             &["Writes need broker 2, with its links, to recover."],
@@ -130,6 +130,41 @@ fn reported_incidents_keep_their_corrections() {
             "retries-expose-differing-logs",
             &["prevented by: retries=2147483647 (the logs then differ"],
         ),
+        ("acks-one-not-offered", &["prevented by: acks=1 · "]),
+        (
+            "consumer-rereads-unsaid",
+            &["out of range, so it reset to offset 0 and read m1–m6 again"],
+        ),
+        (
+            "elr-choice-loses",
+            &["Only broker 1 has all of m11–m40, so electing broker 3 would lose data."],
+        ),
+        (
+            "fix-leaves-no-spare-replica",
+            &["replication factor 2 (restarting any replica then stops writes)"],
+        ),
+        (
+            "handover-blames-healthy-follower",
+            &["\nBroker 1 shut down, and the wait was due to the handover to new leader 2.\n"],
+        ),
+        (
+            "one-copy-price",
+            &["min.insync.replicas=2 (a committed record may then have only 2 copies)"],
+        ),
+        (
+            "only-reads-waited",
+            &["crashed at 2.2 s, and writes and reads waited for the controller"],
+        ),
+        ("second-fault-hidden", &["broker 3 stalled at 5 s"]),
+        (
+            "single-replica-unsaid",
+            &["broker 1, which has the only replica"],
+        ),
+        (
+            "stale-hw-join-unsaid",
+            &["Broker 3 joined the ISR at a new leader's stale HW"],
+        ),
+        ("stall-omitted", &["broker 2 stalled at 12.8 s"]),
     ] {
         let file = format!("crates/cli/tests/snapshots/reports/{name}.hw");
         let (_, answer) = story_and_answer(&file, &[]);

@@ -20,7 +20,9 @@ pub fn describe_wait(context: &SceneContext<'_>, reason: &WaitReason) -> Option<
         | ClientsCutOff(broker) => say!(text, BlockerUnresponsive, broker),
         LeaderCutOff(broker) => say!(text, BlockerLeaderCutOff, broker),
         NoController { .. } | ControllerElection => say!(text, BlockerControllerDown),
-        LateMetadata(broker) => say!(text, BlockerLeaderChange, broker),
+        LateMetadata(broker) | Handover { to: broker, .. } => {
+            say!(text, BlockerLeaderChange, broker)
+        }
         SmallIsr { .. } | ImpossibleMinIsr { .. } | HwFrozen { .. } => {
             say!(text, BlockerBelowMinIsr)
         }

@@ -123,6 +123,7 @@ pub fn describe_reason(text: &Text, cause: &WaitReason, tense: Tense) -> String 
         WaitReason::NewDisk(broker) => say!(text, CauseNewDisk, broker),
         WaitReason::RemovedLeader(broker) => say!(text, CauseRemovedLeader, broker),
         WaitReason::UncleanTimer => say!(text, CauseUncleanTimer),
+        WaitReason::Handover { to, .. } => say!(text, CauseHandover, broker = to),
         WaitReason::LateMetadata(broker) => say!(text, CauseLateMetadata, broker),
         WaitReason::SmallIsr { min, .. } if is_present => say!(text, CauseBelowMinIsrNow, min),
         WaitReason::SmallIsr { missing, min } => {

@@ -91,6 +91,7 @@ fn wait_clause(
         {
             say!(text, CauseTooFewReplicas, traffic, min)
         }
+        WaitReason::Handover { .. } => return brief_cause_clause(text, found),
         reason if clients.is_none() || names_its_client(reason) => {
             return brief_cause_clause(text, found);
         }

@@ -10,7 +10,7 @@ use super::{delay, failure, fault};
 use crate::answer::{describe_delay, differing_offsets};
 use highwater_summary::{BrokerExit, ExitReason};
 
-use crate::arg::{Arg, assignment, broker_list, list, record_range};
+use crate::arg::{Arg, assignment, broker_list, either, list, record_range};
 use crate::impact::{blocker, duration};
 use crate::prevention::traffic_name;
 use crate::warnings::describe_start_gap;
@@ -42,6 +42,20 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
         }
         Finding::MissingOnLastLeader { broker, records } => {
             say!(text, MissingOnLastLeader, broker, records = names(records))
+        }
+        Finding::MissingOnCandidates {
+            candidates,
+            keepers,
+            records,
+        } => {
+            let others = candidates.iter().map(|id| text.broker_name(id));
+            say!(
+                text,
+                MissingOnCandidates,
+                brokers = broker_list(keepers),
+                records = names(records),
+                others = either(text, others.collect())
+            )
         }
         Finding::OnlyOnStaleLeader { broker, records } => {
             say!(text, OnlyOnStaleLeader, broker, records = names(records))
@@ -147,6 +161,7 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
             say!(text, LossNoCopyLeft, cause)
         }
         Finding::TruncatedToHw(broker) => say!(text, LossTruncation, broker),
+        Finding::JoinedAtStaleHw(broker) => say!(text, LossStaleJoin, broker),
         Finding::LeaderLacksInitial(broker) => say!(text, LossLeaderLacksInitial, broker),
         Finding::NoElectableCopy {
             wiped: Some(broker),
@@ -222,6 +237,9 @@ pub fn sentence(text: &Text, finding: &Finding) -> String {
         ),
         Finding::PositionPassed(n) => say!(text, VerdictSkippedWhy, n),
         Finding::ResetToLatest(reset) => say!(text, SkippedByReset, offset = reset.to),
+        Finding::ReadAgain(reset, records) => {
+            say!(text, ReadAgain, offset = reset.to, records = names(records))
+        }
         Finding::Deleted(records) => say!(text, VerdictDeleted, records = names(records)),
         Finding::Aborted(records) => say!(text, VerdictAborted, records = names(records)),
         Finding::LatestOffsetFell { from, to } => say!(text, LatestFell, from, to),

@@ -8,7 +8,7 @@ use super::service::{Delays, ServiceDelays};
 use super::{Period, repair};
 use crate::cause::{
     WaitCause, WaitReason, faults_behind, faults_that_began, faults_that_began_loss,
-    faults_that_excluded,
+    faults_that_excluded, faults_that_prolonged,
 };
 use crate::facts::{Facts, LONG_WAIT};
 use crate::finding::{Finding, NamedFault};
@@ -105,7 +105,10 @@ impl Candidate {
             &self.cause.periods,
         ));
         if self.cause.includes(&other.cause) {
-            self.is_lasting() == other.is_lasting() && rest < other.cause.duration()
+            // The two clients can meet one handover at different times.
+            let is_one_event = rest < other.cause.duration()
+                || matches!(self.cause.cause, WaitReason::Handover { .. });
+            self.is_lasting() == other.is_lasting() && is_one_event
         } else {
             !other.is_outage
                 && (other.is_lasting() && self.is_lasting()
@@ -179,6 +182,19 @@ fn waiting_clients(waits: &Waits, found: &WaitCause, traffic: Traffic) -> Traffi
     }
 }
 
+/// Whether `found` was also a cause of outages of `service`, even of ones too short to be told.
+fn has_stopped(service: &ServiceDelays<'_>, found: &WaitCause) -> bool {
+    let outages = service.outages.iter().filter(|it| !it.is_idle);
+    let alike = outages
+        .flat_map(|it| &it.causes)
+        .filter(|it| found.includes(it));
+    let shared: Vec<WaitPeriod> = alike
+        .flat_map(|it| &it.periods)
+        .flat_map(|it| within(&found.periods, it.period()))
+        .collect();
+    total_length(&shared).0 > found.duration().0 / 2
+}
+
 fn traffic_of(service: Service) -> Traffic {
     match service {
         Service::Writes => Traffic::Writes,
@@ -250,19 +266,20 @@ fn choose(
 /// The outages that the `chosen` causes explain, and those in the tiles that need a cause.
 fn reported_outages<'a>(
     delays: &'a Delays<'a>,
-    chosen: &'a [Candidate],
-) -> impl Iterator<Item = (Service, &'a ServiceOutage)> {
+    chosen: &[Candidate],
+) -> Vec<(Service, &'a ServiceOutage)> {
     let is_stopped = delays.is_stopped();
     let services = [&delays.writes, &delays.reads];
     let in_tiles = services.map(|it| it.availability.longest_outage);
     let writes = delays.writes.outages.iter().map(|it| (Service::Writes, it));
     let reads = delays.reads.outages.iter().map(|it| (Service::Reads, it));
-    writes.chain(reads).filter(move |(_, outage)| {
+    let is_reported = |(_, outage): &(Service, &ServiceOutage)| {
         let needs_cause = in_tiles.contains(&Some(outage.period))
             && outage.length() >= LONG_WAIT
             && (outage.period.end.is_none() || !is_stopped);
         needs_cause || chosen.iter().any(|it| it.delay == outage.period)
-    })
+    };
+    writes.chain(reads).filter(is_reported).collect()
 }
 
 /// The faults that no sentence has named yet.
@@ -354,12 +371,16 @@ pub(super) fn explain_delays(
     let mut lasting = Vec::new();
     let mut broken = repair::faults_to_repair(facts, delays);
     let causes = choose(facts, delays, said, has_loss);
-    let reported = reported_outages(delays, &causes)
-        .flat_map(|(service, outage)| key_faults(facts, service, outage));
+    let outages = reported_outages(delays, &causes);
+    let reported = outages
+        .iter()
+        .flat_map(|(service, outage)| key_faults(facts, *service, outage));
     // The sentences of a loss say what a broker lacked, but not which fault began that.
     let mut key_faults: Vec<_> = reported.chain(faults_that_began_loss(facts)).collect();
+    let mut told = Vec::new();
     for chosen in causes {
         let faults = faults_behind(facts, &chosen.cause);
+        told.extend(&faults);
         key_faults.extend(faults_that_excluded(facts, &chosen.cause));
         if chosen.is_lasting() && (chosen.is_outage || chosen.traffic == Traffic::Reads) {
             let since = |service: &ServiceDelays<'_>, other| {
@@ -374,14 +395,24 @@ pub(super) fn explain_delays(
             });
         } else {
             let start = chosen.cause.start();
+            let services = [&delays.writes, &delays.reads];
+            let traffic = if services.iter().all(|it| has_stopped(it, &chosen.cause)) {
+                Traffic::Both
+            } else {
+                waiting_clients(delays.waits, &chosen.cause, chosen.traffic)
+            };
             let finding = Finding::Delayed {
                 faults: unnamed.take(&faults),
-                traffic: (!chosen.is_idle)
-                    .then(|| waiting_clients(delays.waits, &chosen.cause, chosen.traffic)),
+                traffic: (!chosen.is_idle).then_some(traffic),
                 cause: chosen.cause,
             };
             past.push((start, finding));
         }
+    }
+
+    for (_, outage) in outages {
+        let named = [&told[..], &key_faults, &broken].concat();
+        key_faults.extend(faults_that_prolonged(facts, outage, &named));
     }
 
     past.sort_by_cached_key(|(at, _)| *at);

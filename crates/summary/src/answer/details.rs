@@ -98,6 +98,7 @@ fn problem_findings(
         let (first, others) = problem.statements.split_at(1);
         findings.extend([first, &problem.causes, others].concat());
     }
+    findings.extend(notes::read_again_finding(facts));
     findings.extend(notes::falling_latest_offset_findings(facts).unwrap_or_default());
 
     findings.extend(service_outage_findings(facts, writes, &[]));

@@ -3,12 +3,13 @@
 use highwater_core::kafka::cause::{Quantity, Value};
 use highwater_core::kafka::event::{ChangeReason, EventKind, QueryAnswer};
 use highwater_core::kafka::ids::BrokerSet;
-use highwater_core::kafka::settings::{Acks, FetchMode, IsrMode};
+use highwater_core::kafka::settings::{Acks, FetchMode, IsrMode, OffsetReset};
 use highwater_core::scenario::Action;
 
 use super::Data;
 use super::leader_changes::handover_finding;
 use super::loss::has_lost_committed_records;
+use crate::consumer_reset::ConsumerReset;
 use crate::exit::BrokerExit;
 use crate::facts::{Facts, NOTICEABLE};
 use crate::finding::Finding;
@@ -41,6 +42,31 @@ pub fn informational_findings(facts: Facts<'_>, uneventful: bool) -> impl Iterat
 pub fn aborted_records_finding(facts: Facts<'_>) -> Option<Finding> {
     let records = facts.records(&|r| facts.is_aborted(r) && r.in_final_log)?;
     Some(Finding::Aborted(records))
+}
+
+/// Reports the first reset that took the consumer back to records that it then received again.
+pub fn read_again_finding(facts: Facts<'_>) -> Option<Finding> {
+    if facts.settings().auto_offset_reset != OffsetReset::Earliest {
+        return None;
+    }
+
+    facts.run.events.iter().find_map(|event| {
+        let from = event.cause.offset(Quantity::FetchOffset);
+        let reset = ConsumerReset::of(event).filter(|reset| Some(reset.to) < from)?;
+        let state = facts.run.at(facts.run.after(event.id));
+        let mut earlier: Vec<u64> = state.cluster().consumer.received().collect();
+        let all = facts.final_cluster().consumer.received();
+        let mut later: Vec<u64> = all.skip(earlier.len()).collect();
+        earlier.sort();
+        later.sort();
+
+        // A duplicate in the log is received twice without any reset.
+        let records = facts.records(&|it| {
+            let is_in = |records: &[u64]| records.binary_search(&it.record).is_ok();
+            !it.duplicated && is_in(&earlier) && is_in(&later)
+        })?;
+        Some(Finding::ReadAgain(reset, records))
+    })
 }
 
 fn open_transaction_finding(facts: Facts<'_>) -> Option<Finding> {

@@ -72,6 +72,8 @@ pub(super) fn choose_reasons(
         reasons.extend(initial_records::wait_finding(facts));
     }
 
+    reasons.extend(notes::read_again_finding(facts));
+
     let failures = main_failure_findings(facts, delays.writes.outages, &reasons);
     if matches!(reasons[..], [] | [Finding::Faults(_)]) && failures.is_empty() {
         reasons.extend(kept_acknowledging_findings(facts, &|_| true));
@@ -112,6 +114,7 @@ pub(super) fn main_reasons(reasons: &[Finding], problem: Option<&RecordProblem>)
                 | Finding::OutageAtRefresh { .. }
                 | Finding::OnlyOnStaleLeader { .. }
                 | Finding::MissingOnLastLeader { .. }
+                | Finding::MissingOnCandidates { .. }
         )
     };
     let has_lasting = reasons.iter().any(is_lasting);

@@ -105,6 +105,27 @@ pub fn faults_that_began<'a>(
     faults
 }
 
+/// The faults behind each period of `outage` that lasted a second, and that none of the `named`
+/// faults accounts for.
+pub fn faults_that_prolonged<'a>(
+    facts: Facts<'a>,
+    outage: &ServiceOutage,
+    named: &[&Interval<Fault>],
+) -> Vec<&'a Interval<Fault>> {
+    let mut faults = Vec::new();
+    for period in outage.periods.iter().filter(|it| it.length() >= LONG_WAIT) {
+        let is_behind = |fault: &&Interval<Fault>| {
+            !fault.by.is_slowdown()
+                && time_blamed(facts, fault, &period.by, std::slice::from_ref(period)) >= LONG_WAIT
+        };
+        let behind: Vec<_> = facts.index.faults.iter().filter(is_behind).collect();
+        if !behind.iter().any(|fault| named.contains(fault)) {
+            faults.extend(behind);
+        }
+    }
+    faults
+}
+
 /// Whether `fault` took away a broker that could serve the client of `service`. The client may then
 /// wait for something else, which a stale leader or a read replica had hidden from it.
 fn takes_broker_from(facts: Facts<'_>, service: Service, fault: &Interval<Fault>) -> bool {
@@ -226,11 +247,18 @@ fn time_blamed(
     total_length(&parts.collect::<Vec<_>>())
 }
 
-/// The faults that keep `brokers` from replicating when the run ends.
+/// The faults that keep `brokers` from replicating when the run ends, or will once their other
+/// faults are repaired.
 pub fn lasting_faults_of<'a>(facts: Facts<'a>, brokers: &BrokerSet) -> Vec<&'a Interval<Fault>> {
     let status = facts.index.last();
     let lasting = facts.index.faults.iter().filter(|it| it.end.is_none());
-    let is_broken_by = |fault, id| prevents(facts, fault, id, Task::StayInSync, status);
+    let is_broken_by = |fault: &Interval<Fault>, id| match fault.by {
+        // A stall delays nobody while its broker is away, but it outlasts that broker's return.
+        Fault::Broker(broker, FaultKind::Stall) => {
+            broker == id && status.partition.leader != Some(id)
+        }
+        _ => prevents(facts, fault, id, Task::StayInSync, status),
+    };
     lasting
         .filter(|fault| brokers.iter().any(|id| is_broken_by(fault, id)))
         .collect()
@@ -260,6 +288,7 @@ impl WaitReason {
             | LeaderCutOff(broker)
             | ClientsCutOff(broker)
             | LateMetadata(broker)
+            | Handover { from: broker, .. }
             | FollowerHw(broker)
             | ReadReplicaNotFetching(broker)
             | ReadReplicaUnreachable(broker)
@@ -329,7 +358,9 @@ fn is_blamed(
             true
         }
         NoController { .. } | ControllerElection => stops(leader, Lead),
-        LeaderSession { .. } | LeaderAway { .. } | LeaderCutOff(_) => stops(blamed, Lead),
+        LeaderSession { .. } | LeaderAway { .. } | LeaderCutOff(_) | Handover { .. } => {
+            stops(blamed, Lead)
+        }
         LateMetadata(_) => stops(blamed, Lead) || stops(blamed, Reach(Controller)),
         NoCandidate { .. } => stops(&blamed.union(&status.replaced), Lead),
         NoSuccessor(_) | NoReplicaUp | UncleanTimer | NewDisk(_) => {

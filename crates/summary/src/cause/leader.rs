@@ -202,7 +202,12 @@ pub fn no_candidate_reason(facts: Facts<'_>, awaited: &BrokerSet, at: Millis) ->
         active.minus(awaited)
     };
     let ineligible = out_of_sync.minus(&partition.isr).minus(&partition.elr);
-    let mut awaited = sufficient_candidates(earlier, awaited, &partition.elr);
+    // An unclean election needs no ISR, which old releases empty.
+    let mut awaited = if allows_unclean && active.is_empty() {
+        partition.replicas.iter().copied().collect()
+    } else {
+        sufficient_candidates(earlier, awaited, &partition.elr)
+    };
 
     // Once every member of a crashed ELR has registered, only the last known leader can win.
     let last_leader = partition.last_known_elr.first().copied();
@@ -236,6 +241,21 @@ pub fn no_candidate_reason(facts: Facts<'_>, awaited: &BrokerSet, at: Millis) ->
         out_of_sync,
         excluded: Exclusion::during_outage(facts, earlier, state.cluster(), &ineligible),
     }
+}
+
+/// The replicas that can win the next election when the run ends, if they are back in time.
+pub fn electable_at_end(facts: Facts<'_>) -> BrokerSet {
+    let controller = &facts.final_cluster().controller;
+    let partition = &controller.partition;
+    if controller.config.unclean_leader_election && facts.settings().rules.reads_unclean_config() {
+        return partition.replicas.iter().copied().collect();
+    }
+
+    let mut eligible = partition.isr.clone();
+    if facts.settings().elr_enabled() {
+        eligible = eligible.union(&partition.elr);
+    }
+    sufficient_candidates(&facts.run.events, &eligible, &partition.elr)
 }
 
 /// The session timeout, if the controller overlooked a candidate until an expired session made it

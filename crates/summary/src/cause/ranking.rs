@@ -4,6 +4,7 @@ use std::cmp::Reverse;
 
 use highwater_core::kafka::ids::Millis;
 
+use super::handover::attribute_to_handovers;
 use super::old_leader::extend_client_timeouts;
 use super::shortage::extend_shortages;
 use super::{WaitCause, WaitReason, faults_behind};
@@ -46,7 +47,8 @@ pub fn causes_of(
         return Vec::new();
     }
 
-    let mut rest = extend_shortages(facts, &extend_client_timeouts(facts, service, &periods));
+    let extended = extend_shortages(facts, &extend_client_timeouts(facts, service, &periods));
+    let mut rest = attribute_to_handovers(facts, extended);
     let mut causes = Vec::new();
     while let Some(reason) = rest.first().map(|first| first.by.clone()) {
         let alike: Vec<WaitPeriod> = rest.extract_if(.., |part| part.by == reason).collect();

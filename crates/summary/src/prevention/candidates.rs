@@ -197,11 +197,8 @@ fn safeguards(original: AnalyzedRun<'_>, problem: &Problem) -> Vec<Measure> {
     ) {
         measures.push(measure(script, [Safeguard::ResetToEarliest]));
     }
-    // Below min ISR, `acks=all` can only stop writes, while `acks=1` makes the producer retry.
-    if script.settings().acks == Acks::None
-        && matches!(problem, Problem::Loss(_))
-        && original.answer().reads.frozen_hw.is_some()
-    {
+    // `acks=1` makes the producer retry, without the waits of `acks=all`.
+    if script.settings().acks == Acks::None && matches!(problem, Problem::Loss(_)) {
         measures.push(vec![SettingsChange::of(ACKS, 1)]);
     }
     measures.push(more_replicas(original, problem));

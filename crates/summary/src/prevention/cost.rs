@@ -15,7 +15,7 @@ use crate::answer::{Answer, Copies, Data, ReadsAtEnd};
 use crate::cause::WaitReason;
 use crate::facts::is_missing;
 use crate::trial::{AnalyzedRun, config_steps};
-use crate::{Fault, FaultKind, Records, Severity};
+use crate::{Fault, FaultKind, Records, Service, Severity};
 
 /// A side effect of a change of settings: something that is worse than in the original run.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -58,8 +58,12 @@ pub enum ChangeCost {
     FewerCopies(Copies),
     /// Nothing new becomes readable when the run ends, because the HW cannot advance.
     NewRecordsHidden,
-    /// A lower min ISR or `acks=1` allows an ack with this many copies.
+    /// An ack no longer needs a second copy, because of `acks=1` or a min ISR of 1.
+    MayAckOneCopy,
+    /// A lower min ISR allows a commit with this many copies.
     MayHaveCopies(u32),
+    /// Min ISR now needs every replica, so that restarting any of them stops writes.
+    NoSpareReplica,
     /// Unclean election allows a leader that lacks committed records.
     MayElectStaleReplica,
     /// `acks=0` or turning ELR off risks a loss in other failures.
@@ -110,13 +114,25 @@ impl Problem {
         }
 
         let risks = risks(runs.map(|run| run.script));
-        // `MayHaveCopies`, which comes first if present, already states the fewest copies possible.
-        if !matches!(risks.first(), Some(ChangeCost::MayHaveCopies(_))) {
+        // A risk of fewer copies, which comes first if present, already states the fewest possible.
+        if !matches!(
+            risks.first(),
+            Some(ChangeCost::MayAckOneCopy | ChangeCost::MayHaveCopies(_))
+        ) {
             costs.extend(fewer_copies(before, after));
         }
         // A loss in this run says more than the risk of one.
         if !has_loss {
             costs.extend(risks);
+        }
+        // Likewise, an outage below min ISR says more than the risk of one.
+        let [old, new] = runs.map(|run| replicas_without_spare(run.script));
+        if new.is_some()
+            && new != old
+            && !after.writes.needs_repair()
+            && !falls_below_min_isr(rerun)
+        {
+            costs.push(ChangeCost::NoSpareReplica);
         }
 
         costs.extend(prerequisites(original, rerun.script));
@@ -216,6 +232,20 @@ fn fewer_copies(before: &Answer, after: &Answer) -> Option<ChangeCost> {
     (copies.fewest < baseline.min(copies.replicas)).then_some(ChangeCost::FewerCopies(copies))
 }
 
+/// The number of replicas, if there are several and a write needs all of them when `script` ends.
+fn replicas_without_spare(script: &Script) -> Option<usize> {
+    let settings = script.settings();
+    let replicas = settings.replicas.len();
+    let min = settings.effective_min_isr(config_steps::min_isr_values(script).last()?);
+    (settings.acks == Acks::All && replicas > 1 && min as usize == replicas).then_some(replicas)
+}
+
+fn falls_below_min_isr(run: AnalyzedRun<'_>) -> bool {
+    let outages = run.summary.outages.long_outages(Service::Writes);
+    let mut periods = outages.flat_map(|outage| &outage.periods);
+    periods.any(|period| period.by.unmet_min_isr().is_some())
+}
+
 /// The client library, the brokers and the links that a change needs besides its settings.
 fn prerequisites(original: AnalyzedRun<'_>, changed: &Script) -> Vec<ChangeCost> {
     let before = original.script.settings();
@@ -260,18 +290,19 @@ pub(super) fn risks(scripts: [&Script; 2]) -> Vec<ChangeCost> {
     });
     let lowered = old_min_isr
         .zip(new_min_isr)
-        .filter_map(|(old, new)| (new < old).then_some(new));
+        .filter_map(|(old, new)| (new < old).then_some(new))
+        .min();
     let [was_unclean, is_unclean] = scripts.map(|script| {
         let is_read = script.settings().rules.reads_unclean_config();
         config_steps::unclean_values(script).map(move |is_on| is_on && is_read)
     });
 
     let mut risks = Vec::new();
-    if before.acks == Acks::All && after.acks == Acks::Leader {
-        risks.push(ChangeCost::MayHaveCopies(1));
-    } else if let Some(min_isr) = lowered.min() {
-        let copies = if after.acks == Acks::All { min_isr } else { 1 };
-        risks.push(ChangeCost::MayHaveCopies(copies));
+    // Without `acks=all`, an ack needed only one copy before the change too.
+    if before.acks == Acks::All && (after.acks == Acks::Leader || lowered == Some(1)) {
+        risks.push(ChangeCost::MayAckOneCopy);
+    } else if let Some(min_isr) = lowered {
+        risks.push(ChangeCost::MayHaveCopies(min_isr));
     }
     if was_unclean.zip(is_unclean).any(|(was, is)| is && !was) {
         risks.push(ChangeCost::MayElectStaleReplica);

@@ -40,6 +40,7 @@ fn weight(cost: &ChangeCost) -> (Rank, u64) {
         ChangeCost::FailedSends(count) => (Rank::OtherFailures, *count),
         ChangeCost::MayElectStaleReplica => (Rank::OtherFailures, 0),
         // Fewer copies weigh more.
+        ChangeCost::MayAckOneCopy => (Rank::FewerCopies, u64::from(u32::MAX)),
         ChangeCost::MayHaveCopies(copies) => (Rank::FewerCopies, u64::from(u32::MAX - copies)),
         ChangeCost::FewerCopies(copies) => {
             (Rank::FewerCopies, (copies.replicas - copies.fewest) as u64)
@@ -47,6 +48,7 @@ fn weight(cost: &ChangeCost) -> (Rank, u64) {
         ChangeCost::Slower(_, how) => (Rank::Delay, how.length().0),
         ChangeCost::MoreBrokers(count) => (Rank::OutsideRun, *count as u64),
         ChangeCost::WeakerDurability
+        | ChangeCost::NoSpareReplica
         | ChangeCost::SlowerUnderTraffic { .. }
         | ChangeCost::AnotherClient(_)
         | ChangeCost::NewReplicaMustReachLeader => (Rank::OutsideRun, 0),

@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use highwater_core::kafka::cause::{Quantity, Rule, Value};
 use highwater_core::kafka::event::{
-    ChangeReason, Election, Event, EventKind, HwHold, Incident, Stop,
+    ChangeReason, Election, Event, EventKind, HwHold, Incident, IsrChange, Stop,
 };
 use highwater_core::kafka::ids::{BrokerId, EventId, Offset};
 use highwater_core::kafka::message::Node;
@@ -174,6 +174,28 @@ impl<'a> History<'a> {
                     |record| self.lacked(broker, record, event) && self.was_committed(record);
                 leader == broker && (leo < initial_hw || self.records().any(is_missing))
             })
+    }
+
+    /// Whether a leader proposed `broker` for the ISR after a fetch from below its epoch's start.
+    pub fn joined_below_epoch_start(&self, broker: BrokerId) -> bool {
+        self.run.events.iter().any(|event| {
+            let EventKind::IsrProposed {
+                leader,
+                change: IsrChange::Expand,
+                ref members,
+                ..
+            } = event.kind
+            else {
+                return false;
+            };
+            let state = self.run.at(self.run.after(event.id));
+            let role = state.cluster().broker(leader).and_then(|it| it.leader());
+            members.contains(broker)
+                && role.is_some_and(|role| {
+                    let fetched = role.followers.get(&broker).and_then(|it| it.leo);
+                    fetched.is_some_and(|leo| leo < role.epoch_start)
+                })
+        })
     }
 
     pub fn lost_record_with_disk(&self, broker: BrokerId) -> bool {

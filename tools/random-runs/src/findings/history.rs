@@ -209,6 +209,17 @@ impl<'a> History<'a> {
             .filter(move |entry| entry.record == record && entry.held.contains(&event))
     }
 
+    /// Whether one of `events` delivers an offset at which its broker has had `record`.
+    pub fn consumed(&self, record: u64, events: &[Event]) -> bool {
+        let mut entries = self.entries.iter().filter(|entry| entry.record == record);
+        entries.any(|entry| {
+            events.iter().any(|event| {
+                matches!(event.kind, EventKind::Consumed { from, to, broker, .. }
+                    if broker == entry.broker && (from..to).contains(&entry.offset))
+            })
+        })
+    }
+
     pub fn holds(&self, broker: BrokerId, record: u64, event: EventId) -> bool {
         self.entries_at(record, event)
             .any(|entry| entry.broker == broker)

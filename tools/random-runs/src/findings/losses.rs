@@ -51,6 +51,7 @@ fn explained_by<'a>(finding: &'a Finding, lost: &'a [u64]) -> Option<&'a [u64]> 
         | Finding::NoCopyLeft { .. }
         | Finding::DiskWiped(_)
         | Finding::TruncatedToHw(_)
+        | Finding::JoinedAtStaleHw(_)
         | Finding::LeaderLacked(_)
         | Finding::LeaderLacksInitial(_)
         | Finding::NoElectableCopy { .. } => Some(lost),

@@ -70,6 +70,17 @@ WaitReason::NoSuccessor(broker) => window.waited_for_session(broker) && window.l
     let followers = history.partition_at(next).isr.without(broker);
     followers.iter().all(|id| history.had_fault(id, next) || history.was_unregistered(id, next))
 }),
+        WaitReason::Handover { from, to } => history.elections_of(to).any(|change| {
+            // The window must be a few round trips from the election, or from a later misdirected send.
+            let reach = 10 * history.run.scenario.settings.link_latency.0;
+            let sends = history.since(change.event.id).iter().filter(|event| {
+                matches!(event.kind, EventKind::ProduceSent { to, .. } if to == from)
+            });
+            let is_near = sends.chain([change.event]).any(|met| {
+                window.events.iter().any(|event| event.at.0.abs_diff(met.at.0) <= reach)
+            });
+            change.is_planned_election() && change.before.leader == Some(from) && is_near
+        }),
         WaitReason::LateMetadata(broker) => {
             window.led_while(broker, |next| !history.acted_as_leader(broker, next))
         }
@@ -340,10 +351,13 @@ impl Window<'_> {
         excluded: Option<Exclusion>,
     ) -> bool {
         self.at_some_point(|partition, next| {
+            let can_win = |id| {
+                is_eligible(partition, id)
+                    || partition.last_known_elr.contains(&id)
+                    || (partition.replicas == [id] && self.history.allowed_unclean_election(next))
+            };
             self.history.lacked_leader(next)
-                && awaited
-                    .iter()
-                    .all(|id| is_eligible(partition, id) || partition.last_known_elr.contains(&id))
+                && awaited.iter().all(can_win)
                 && awaited.iter().all(|id| match candidacy {
                     Candidacy::OnlyReplica => partition.replicas == [id],
                     Candidacy::IsrOrElr => is_eligible(partition, id),

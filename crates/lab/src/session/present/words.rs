@@ -106,6 +106,7 @@ impl Wording<'_> {
             // The rarer reasons share the words of the final answer.
             WaitReason::LeaderSession { .. }
             | WaitReason::ControllerElection
+            | WaitReason::Handover { .. }
             | WaitReason::NewDisk(_)
             | WaitReason::RemovedLeader(_)
             | WaitReason::UncleanTimer

@@ -5,12 +5,13 @@ use highwater_core::kafka::ids::{BrokerSet, EventId};
 
 use super::holdings::Holdings;
 use crate::Records;
+use crate::cause::electable_at_end;
 use crate::facts::{Facts, is_missing};
 use crate::finding::Finding;
 use crate::index::ReplicaRole;
 
 /// Reports the records that the producer takes for written, but that only a stale leader has when the
-/// run ends, or that the winner of the last election lacks.
+/// run ends, or that the winner of the last election or another candidate lacks.
 pub fn endangered_records_findings(facts: Facts<'_>) -> Vec<Finding> {
     if facts.final_cluster().acting_leader().is_some() {
         return Vec::new();
@@ -51,5 +52,37 @@ pub fn endangered_records_findings(facts: Facts<'_>) -> Vec<Finding> {
     {
         findings.push(Finding::MissingOnLastLeader { broker, records });
     }
+    if findings.is_empty() {
+        let holders = |record| holdings.holders(record, end);
+        findings.extend(missing_on_candidates(facts, &written, holders));
+    }
     findings
+}
+
+/// Tells the candidates apart, if some of them lack `written` records that another replica has.
+fn missing_on_candidates(
+    facts: Facts<'_>,
+    written: &[u64],
+    holders: impl Fn(u64) -> BrokerSet,
+) -> Option<Finding> {
+    let electable = electable_at_end(facts);
+    let replicas = &facts.index.last().partition.replicas;
+    let mut keepers: BrokerSet = replicas.iter().copied().collect();
+    let mut records = Records::new();
+
+    for &record in written {
+        let holders = holders(record);
+        // Records are numbered from 1, without gaps.
+        let is_deleted = facts.verdict.records[record as usize - 1].deleted.is_some();
+        if !is_deleted && !holders.is_empty() && !electable.minus(&holders).is_empty() {
+            keepers = keepers.iter().filter(|id| holders.contains(*id)).collect();
+            records.push(record);
+        }
+    }
+
+    (!records.is_empty() && !keepers.is_empty()).then(|| Finding::MissingOnCandidates {
+        candidates: electable.minus(&keepers),
+        keepers,
+        records,
+    })
 }

@@ -3,7 +3,7 @@
 //! An election is the controller's choice of a leader. The takeover is the later `BecameLeader`
 //! event, in which the winner starts to lead.
 
-use highwater_core::kafka::cause::Rule;
+use highwater_core::kafka::cause::{Quantity, Rule};
 use highwater_core::kafka::event::{Event, EventKind, Incident, Stop};
 use highwater_core::kafka::ids::{BrokerId, BrokerSet, EventId, Offset};
 
@@ -76,7 +76,9 @@ impl Takeover {
             .rev()
             .find_map(|event| damage_finding(event, leader, offset));
         if !self.is(ElectionKind::Unclean) {
-            return vec![damage.unwrap_or(Finding::LeaderLacked(leader))];
+            let join = events.iter().any(|it| joins_without(it, leader, offset));
+            let cause = damage.or(join.then_some(Finding::JoinedAtStaleHw(leader)));
+            return vec![cause.unwrap_or(Finding::LeaderLacked(leader))];
         }
 
         // Damage to the log of a broker from outside the ISR matters only if that log once had the
@@ -124,6 +126,21 @@ impl Takeover {
         records.retain(|record| holders(record).contains(exclusion.broker));
         Some(Finding::PassedOver { records, exclusion })
     }
+}
+
+/// Whether a leader that had taken over with `offset` admits `follower` to the ISR without it, which
+/// only its stale HW allows (KAFKA-7128).
+fn joins_without(event: &Event, follower: BrokerId, offset: Offset) -> bool {
+    let EventKind::IsrProposed { leader, .. } = event.kind else {
+        return false;
+    };
+    let cause = &event.cause;
+    let leo = cause.offset(Quantity::FollowerLeo { leader, follower });
+    let epoch_start = cause.offset(Quantity::EpochStart(leader));
+    cause.rule == Rule::IsrExpand
+        && leo
+            .zip(epoch_start)
+            .is_some_and(|(leo, start)| (leo..start).contains(&offset))
 }
 
 /// No election is to blame if `events` had left no log that reaches `offset`.
