@@ -1,7 +1,8 @@
 // Links and storage saved by earlier releases. Their files and other links are in crates/lab/tests/released.rs.
 import { readFileSync } from "node:fs";
 import { expect, fits, height, test, widget } from "../helpers/blog";
-import { open } from "../helpers/page";
+import { button, editor, paste, story, verdict } from "../helpers/lab";
+import { open, ready } from "../helpers/page";
 
 const fixture = (path: string): string => readFileSync(`${test.info().project.testDir}/../../crates/${path}`, "utf8");
 
@@ -142,4 +143,94 @@ test("the snippet of 425c4bb1 keeps its run, its toggles and its heights @phone"
   await expect(inside.getByRole("status", { name: "Verdict" })).toContainText("m8–m12");
   await expect(inside.getByRole("radiogroup")).toHaveCount(2);
   expect(await height(page)).toBe(isMobile ? 730 : 480);
+});
+
+const fileOf020 = (name: string): string => fixture(`lab/tests/released/aa7fb9c6/${name}`);
+
+function linkOf020(name: string): string {
+  const lines = fileOf020("links.txt").split("\n");
+  expect(lines).toContain(name);
+  return lines[lines.indexOf(name) + 1];
+}
+
+const WORKED_ROWS = [/At the start/, /L appends five records/, /F1 fetches/, /F2 따라잡기: HW = 105/];
+
+test("storage of aa7fb9c6 restores the answers, the public address and the platform", async ({ page }) => {
+  const storage = JSON.parse(fixture("lessons/tests/lessons/released/storage-aa7fb9c6.json"));
+  await page.addInitScript((items) => Object.assign(localStorage, items), storage);
+  await open(page, "lessons/en/unclean-election/#step-1");
+  await expect(page.getByText("Correct.")).toBeVisible();
+
+  await open(page, "?scenario=state-e&v=1");
+  await button(page, "Share").click();
+  await expect(page.getByRole("textbox", { name: "Link", exact: true })).toHaveValue(/^https:\/\/example\.org\/\?scenario=state-e/);
+  await button(page, "Make a figure for a post").click();
+  await expect(page.getByLabel("Platform").locator(":checked")).toHaveText("HTML (iframe)");
+});
+
+test("the history entry of aa7fb9c6 restores the script with its comments", async ({ page }) => {
+  const { address, state } = JSON.parse(fileOf020("history.json"));
+  await open(page, address);
+  await expect(editor(page)).not.toHaveValue(/#/);
+
+  await page.evaluate((entry) => history.replaceState(entry, ""), state);
+  await page.reload();
+  await ready(page);
+  await expect(editor(page)).toHaveValue(fileOf020("saved.hw"));
+});
+
+test("the links of aa7fb9c6 open their tabs", async ({ page }) => {
+  const selectedTab = page.getByRole("tab", { selected: true });
+  await open(page, linkOf020("Share's link, with comments and tab=script"));
+  await expect(editor(page)).toHaveValue(fileOf020("saved.hw"));
+
+  await open(page, linkOf020("a view of Details"));
+  await expect(selectedTab).toHaveText("Details");
+  await expect(page.getByRole("radio", { name: "Inspector", exact: true })).toBeChecked();
+
+  await open(page, linkOf020("the Cluster tab of a comparison"));
+  await expect(selectedTab).toHaveText("Cluster");
+  await expect(verdict(page)).toContainText(/m9–m18.*B nothing lost/);
+});
+
+test("a pasted snippet of aa7fb9c6 fills in Share with its names and titles", async ({ page }) => {
+  await open(page, "?scenario=state-e&v=1");
+  await paste(page, fileOf020("snippet-worked.html"));
+  await button(page, "Share").click();
+  await expect(page.getByLabel("Name of broker 2")).toHaveValue("F1");
+  await expect(page.getByLabel("Title of row 2")).toHaveValue("L appends five records");
+});
+
+test("the short widget of aa7fb9c6 keeps its names and its title", async ({ page }) => {
+  await open(page, linkOf020("a widget with a short answer, names and a title"));
+  await expect(verdict(page)).toContainText("m2 lost after its ack");
+  await expect(button(page, "Full verdict")).toBeVisible();
+  await expect(page.getByRole("radiogroup")).toHaveCount(1);
+
+  await button(page, "Show all").click();
+  await expect(story(page).getByRole("rowheader").first()).toContainText("First write");
+  await expect(story(page).getByRole("columnheader", { name: "F1" })).toBeVisible();
+});
+
+test("the snippets of aa7fb9c6 keep their figures and their heights @phone", async ({ page, site, isMobile }) => {
+  const visit = (name: string) =>
+    site.visit(fileOf020(name).replaceAll("https://example.org/", site.at("./")), { head: "", filler: 0, style: "body { max-width: 700px }" });
+
+  await visit("snippet.html");
+  await fits(page);
+  await expect(widget(page).getByRole("status", { name: "Verdict" })).toContainText("m8–m12");
+  await expect(widget(page).getByRole("radiogroup")).toHaveCount(2);
+  expect(await height(page)).toBe(isMobile ? 510 : 390);
+
+  await visit("snippet-worked.html");
+  await fits(page);
+  await expect(widget(page).getByRole("rowheader")).toHaveText(WORKED_ROWS);
+  expect(await height(page)).toBe(isMobile ? 770 : 510);
+
+  await visit("snippet-iframe.html");
+  const frame = page.frameLocator("iframe");
+  await ready(frame);
+  await expect(frame.getByRole("rowheader")).toHaveText(WORKED_ROWS);
+  await expect(frame.getByRole("status", { name: "Verdict" })).toHaveCount(0);
+  await expect(frame.getByRole("button", { name: "Play", exact: true })).toHaveCount(0);
 });

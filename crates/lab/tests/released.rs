@@ -15,6 +15,7 @@ use highwater_diagram::part::Parts;
 use highwater_diagram::view::TimelineView;
 use highwater_i18n::{Locale, Text};
 use highwater_lab::figure::fragment;
+use highwater_lab::link::widget::WidgetOptions;
 use highwater_lab::open_file;
 use highwater_lab::session::outcomes::Outcomes;
 use highwater_lab::session::{Command, Session, views};
@@ -33,6 +34,7 @@ const R57CEC148: &str = include_str!("released/57cec148/links.txt");
 const R7B64AEDA: &str = include_str!("released/7b64aeda/links.txt");
 const R56E80974: &str = include_str!("released/56e80974/links.txt");
 const R425C4BB1: &str = include_str!("released/425c4bb1/links.txt");
+const AA7FB9C6: &str = include_str!("released/aa7fb9c6/links.txt");
 
 /// The sentences of `ddd2747` that were corrected, and what they are now. A stop is now measured as
 /// the application experiences it, and the full verdict gives the answer's figure. The other
@@ -213,7 +215,7 @@ fn links_of_ddd2747_keep_their_view() {
 fn open_listed(
     list: &'static str,
     name: &str,
-) -> (Session, highwater_lab::link::widget::WidgetOptions) {
+) -> (Session, WidgetOptions) {
     let (_, query) = link(list, name).split_once('?').unwrap();
     let (session, options) = Session::of_widget(query);
     assert_eq!(options.mistakes, [], "{name}");
@@ -221,7 +223,7 @@ fn open_listed(
     (session, options)
 }
 
-fn attribute(options: &highwater_lab::link::widget::WidgetOptions, name: &str) -> String {
+fn attribute(options: &WidgetOptions, name: &str) -> String {
     let mut attributes = options.figure.attributes().into_iter();
     attributes.find(|(found, _)| *found == name).unwrap().1
 }
@@ -714,11 +716,9 @@ fn the_zone_failure_of_425c4bb1_opens_from_every_source() {
     assert_loses_five_and_stops(&saved, 119);
 
     let name = "traffic, client=, zones, and the active voter's failover";
-    let mut pasted = Session::default();
-    pasted.apply(open_file::pasted(include_str!("released/425c4bb1/snippet.html")).unwrap());
     for session in [
         Session::from_link(link(R425C4BB1, name)),
-        pasted,
+        paste(include_str!("released/425c4bb1/snippet.html")),
         open_saved_file("425c4bb1/charts.png"),
         open_saved_file("425c4bb1/windows-utf16.hw"),
     ] {
@@ -779,4 +779,99 @@ fn links_of_425c4bb1_keep_their_voters() {
     let b = pair.compared().unwrap().result.answer();
     assert_eq!(b.data, Data::NothingLost);
     assert_eq!((b.writes.delay().0 + 50) / 100, 86);
+}
+
+fn paste(snippet: &str) -> Session {
+    let mut session = Session::default();
+    session.apply(open_file::pasted(snippet).unwrap());
+    session
+}
+
+/// The figure that Share is filled in with, once the lab has opened a link, snippet or picture.
+fn opened_figure(session: &Session) -> WidgetOptions {
+    let query = fragment::widget_query(&session.opened().unwrap().original).unwrap();
+    let (_, options) = Session::of_widget(&query);
+    assert_eq!(options.mistakes, []);
+    options
+}
+
+#[test]
+fn the_incident_of_aa7fb9c6_opens_from_every_source() {
+    let open = |name| Session::from_link(link(AA7FB9C6, name));
+    let saved = open_saved_file("aa7fb9c6/saved.hw");
+    assert_loses_five_and_stops(&saved, 96);
+    assert_eq!(saved.scenario().title, "리더가 멈추면 무엇을 잃는가");
+
+    let history: serde_json::Value =
+        serde_json::from_str(include_str!("released/aa7fb9c6/history.json")).unwrap();
+    for with_comments in [
+        open("Share's link, with comments and tab=script"),
+        open("a view of Details"),
+        open_saved_file("aa7fb9c6/windows-utf16.hw"),
+        Session::from_link(history["state"].as_str().unwrap()),
+    ] {
+        assert_eq!(with_comments.text(), saved.text());
+    }
+
+    for without_comments in [
+        open("the address bar at the same moment"),
+        open_saved_file("aa7fb9c6/traffic.json"),
+    ] {
+        assert_eq!(without_comments.scenario(), saved.scenario());
+    }
+
+    for figure in [
+        open("a figure's own link, with answer=short"),
+        open_saved_file("aa7fb9c6/charts.png"),
+        paste(include_str!("released/aa7fb9c6/snippet.html")),
+    ] {
+        assert_eq!(figure.scenario(), saved.scenario());
+        assert_eq!(views::timeline_view(&figure), TimelineView::Charts);
+        let options = opened_figure(&figure);
+        assert_eq!(attribute(&options, "answer"), "short");
+        assert_eq!(attribute(&options, "controls"), "acks,min.insync.replicas");
+    }
+}
+
+#[test]
+fn the_worked_example_of_aa7fb9c6_opens_from_every_source() {
+    let saved = open_saved_file("aa7fb9c6/worked.hw");
+    assert_eq!(saved.result().answer().data.lost_records(), [0; 0]);
+    let mut events = saved.result().run.events.iter();
+    let is_last_rise = |kind: &EventKind| matches!(kind, EventKind::HwChanged { broker: BrokerId(1), to, .. } if to.0 == 105);
+    assert!(events.any(|event| is_last_rise(&event.kind)));
+
+    let own = "a figure's own link, with broker-names and scene-titles";
+    for figure in [
+        Session::from_link(link(AA7FB9C6, own)),
+        paste(link(AA7FB9C6, "the plain iframe of that figure")),
+        open_saved_file("aa7fb9c6/story.svg"),
+        paste(include_str!("released/aa7fb9c6/snippet-worked.html")),
+        paste(include_str!("released/aa7fb9c6/snippet-iframe.html")),
+    ] {
+        assert_eq!(figure.scenario(), saved.scenario());
+        assert_eq!(views::timeline_view(&figure), TimelineView::Story);
+        let options = opened_figure(&figure);
+        assert_eq!(attribute(&options, "broker-names"), "1:L,2:F1,3:F2");
+        assert_eq!(
+            options.figure.scene_titles,
+            ["", "L appends five records", "", "F2 따라잡기: HW = 105"]
+        );
+    }
+}
+
+#[test]
+fn the_other_links_and_scripts_of_aa7fb9c6_open() {
+    let pair = Session::from_link(link(AA7FB9C6, "the Cluster tab of a comparison"));
+    assert_only_run_a_loses(&pair, 9..=18);
+
+    let name = "a widget with a short answer, names and a title";
+    let (widget, options) = open_listed(AA7FB9C6, name);
+    assert_eq!(widget.result().answer().data.lost_records(), [2]);
+    assert_eq!(options.figure.scene_titles, ["First write"]);
+
+    let formula = open_saved_file("aa7fb9c6/title.hw");
+    assert_eq!(formula.scenario().title, "=SUM(A1)");
+    let small = open_saved_file("aa7fb9c6/small.hw");
+    assert_eq!(outcome(&small.result().verdict), "1 survived");
 }

@@ -7,6 +7,7 @@ mod general;
 mod import;
 mod lesson;
 mod picture;
+mod released;
 mod run;
 mod support;
 mod what_if;

@@ -4,7 +4,7 @@ use std::path::Path;
 
 use serde_json::Value;
 
-use crate::support::{highwater, rejection, repository, success};
+use crate::support::{assert_has_shape, highwater, rejection, repository, success};
 
 fn printed(arguments: &[&str]) -> String {
     success(highwater("run", arguments, ""))
@@ -154,21 +154,6 @@ fn the_answer_names_what_became_of_the_records() {
         let run: Value = serde_json::from_str(&printed).unwrap();
         assert_eq!(run["answer"]["data"], expected, "{script}");
         assert_eq!(run["answer"]["lost"], serde_json::json!([]), "{script}");
-    }
-}
-
-/// Asserts that `now` has every key of `released`, with a value of the same type.
-fn assert_has_shape(now: &serde_json::Value, released: &serde_json::Value, path: &str) {
-    assert_eq!(
-        std::mem::discriminant(now),
-        std::mem::discriminant(released),
-        "{path}"
-    );
-    for (key, value) in released.as_object().into_iter().flatten() {
-        assert_has_shape(now.get(key).expect(key), value, &format!("{path}.{key}"));
-    }
-    for (index, value) in released.as_array().into_iter().flatten().enumerate() {
-        assert_has_shape(&now[index], value, &format!("{path}[{index}]"));
     }
 }
 

@@ -1,8 +1,10 @@
-//! Starts the binary.
+//! Starts the binary, and checks its output.
 
 use std::io::Write;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output, Stdio};
+
+use serde_json::Value;
 
 pub fn repository() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../..")
@@ -45,4 +47,19 @@ pub fn rejection(output: Output) -> String {
     assert_eq!(output.status.code(), Some(2), "{output:?}");
     assert!(output.stdout.is_empty(), "{output:?}");
     String::from_utf8(output.stderr).expect("UTF-8")
+}
+
+/// Asserts that `now` has every key of `released`, with a value of the same type.
+pub fn assert_has_shape(now: &Value, released: &Value, path: &str) {
+    let kind = std::mem::discriminant::<Value>;
+    assert_eq!(kind(now), kind(released), "{path}: {released} became {now}");
+
+    for (key, value) in released.as_object().into_iter().flatten() {
+        let path = format!("{path}.{key}");
+        let found = now.get(key).unwrap_or_else(|| panic!("{path} is gone"));
+        assert_has_shape(found, value, &path);
+    }
+    for (index, value) in released.as_array().into_iter().flatten().enumerate() {
+        assert_has_shape(&now[index], value, &format!("{path}[{index}]"));
+    }
 }

@@ -4,7 +4,7 @@ use std::sync::LazyLock;
 
 use serde_json::{Value, json};
 
-use crate::support::{highwater, rejection, success};
+use crate::support::{assert_has_shape, highwater, rejection, success};
 
 const ONE_REPLICA: &str = "--set rf=1 --set min.isr=1 --set acks=1 --set broker.rack=1:a";
 static ONE_REPLICA_TABLE: LazyLock<Value> = LazyLock::new(|| json_of("what-if", ONE_REPLICA, ""));
@@ -38,25 +38,6 @@ fn each_scenario_gives_its_answer() {
     assert_eq!(table["advice"][0]["change"], json!({ "acks": "all" }));
 }
 
-/// Asserts that `new` has every key of `old`, with a value of the same type.
-fn assert_same_shape(old: &Value, new: &Value, path: &str) {
-    let kind = std::mem::discriminant::<Value>;
-    assert_eq!(kind(old), kind(new), "{path}: {old} became {new}");
-    if let Value::Object(fields) = old {
-        for (key, old) in fields {
-            let new = new
-                .get(key)
-                .unwrap_or_else(|| panic!("{path}.{key} is gone"));
-            assert_same_shape(old, new, &format!("{path}.{key}"));
-        }
-    }
-    if let (Value::Array(old), Value::Array(new)) = (old, new) {
-        for (index, (old, new)) in old.iter().zip(new).enumerate() {
-            assert_same_shape(old, new, &format!("{path}[{index}]"));
-        }
-    }
-}
-
 #[test]
 fn the_released_json_keeps_its_keys_and_types() {
     let names = |table: &Value| {
@@ -79,7 +60,7 @@ fn the_released_json_keeps_its_keys_and_types() {
         (one_replica, ONE_REPLICA),
     ] {
         let new = json_of("what-if", line, "");
-        assert_same_shape(&old, &new, "");
+        assert_has_shape(&new, &old, "");
         assert_eq!(names(&old), names(&new));
     }
 }

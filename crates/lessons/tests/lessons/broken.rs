@@ -357,6 +357,23 @@ fn a_folder_of_425c4bb1_keeps_its_zones_and_its_questions() {
 }
 
 #[test]
+fn a_folder_of_aa7fb9c6_keeps_its_questions_and_its_experiment() {
+    let recordings = [
+        "unclean-takes-first-in-order.noelr",
+        "all-isr-gone-unclean-on.noelr",
+        "unclean-config-turned-on.noelr",
+    ];
+    let course = load_released("aa7fb9c6", "unclean-election", &recordings);
+    let pages = course.pages(&Text::english());
+    let lesson = lessons(&pages).next().unwrap();
+    let asks = lesson.steps.iter().map(|it| it.prediction.is_some());
+    assert!(asks.eq([true, true, true, false, false, false]));
+
+    let solved = lesson.experiment.as_ref().unwrap().setup.solved_session();
+    assert_eq!(solved.result().answer().data.lost_records().len(), 17);
+}
+
+#[test]
 fn a_folder_of_653ca528_loads_without_warnings() {
     let recordings = [
         "retry-with-idempotence",
