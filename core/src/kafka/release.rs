@@ -274,6 +274,8 @@ features! {
     UncleanElectionRequest: V2_4 [] "KIP-460, ApiKeys.ELECT_LEADERS";
     /// A reassignment can be cancelled or replaced.
     CancelReassignment: V2_4 [] "KIP-455, ApiKeys.ALTER_PARTITION_REASSIGNMENTS";
+    /// The ZooKeeper controller refuses a reassignment that adds a broker that is not alive.
+    AddedReplicasMustBeAlive: V2_4 [] "KIP-455, KafkaController.validateReplicas";
     /// Producer state outlives the producer's records.
     ProducerOutlivesRetention: V2_4 [] "ProducerStateManager.truncateHead";
     /// A producer recovers by bumping its epoch; brokers accept unknown producers.

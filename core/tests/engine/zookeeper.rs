@@ -1,10 +1,12 @@
 //! Rules that depend on the controller and not only on the release.
 
 use crate::engine::support::*;
+use highwater_core::kafka::error::KafkaError;
 use highwater_core::kafka::event::EventKind;
 use highwater_core::kafka::message::Body;
 use highwater_core::kafka::partition::Recovery;
 use highwater_core::kafka::rules::ControllerKind;
+use highwater_core::scenario::value::StepOutcome;
 use highwater_core::scenario::{Script, names, notices, parse, print};
 use highwater_core::sim::Run;
 
@@ -17,6 +19,15 @@ fn on(release: &str, name: &str) -> Run {
 
 fn lost(run: &Run) -> Vec<u64> {
     records(run, |record| record.lost.is_some())
+}
+
+fn replicas(run: &Run) -> Vec<u32> {
+    partition(run).replicas.iter().map(|b| b.0).collect()
+}
+
+fn is_refused(run: &Run) -> bool {
+    let refusal = StepOutcome::Error(KafkaError::InvalidReplicaAssignment);
+    run.steps.iter().any(|step| step.outcome == refusal)
 }
 
 #[test]
@@ -68,8 +79,6 @@ fn during_reassignment(release: &str, steps: &str) -> Run {
 
 #[test]
 fn a_replacing_reassignment_removes_the_added_replicas_at_once() {
-    let replicas =
-        |run: &Run| -> Vec<u32> { partition(run).replicas.iter().map(|b| b.0).collect() };
     for release in ["2.4", "2.8", "3.4 rule.controller=zookeeper"] {
         for (target, leader, isr, assigned) in [
             ("4,5", None, vec![1, 2], vec![4, 5, 1, 2]),
@@ -103,6 +112,86 @@ fn a_removed_leader_is_replaced_after_a_failure_but_not_after_a_start() {
         let run = during_reassignment("2.8", &format!("reassign 4,5 / then {step}"));
         assert_eq!(leadership(&run).0, has_leader.then_some(1), "{step}");
     }
+}
+
+#[test]
+fn a_cancellation_is_a_reassignment_to_the_original_replicas() {
+    let on = |release: &str| script("zookeeper-cancel").replace("2.8", release);
+    for release in ["2.4", "2.8", "3.9 rule.controller=zookeeper"] {
+        let cancelled = run(&on(release));
+        assert!(!is_refused(&cancelled), "{release}");
+        assert_eq!(lost(&cancelled), [2, 3], "{release}");
+        assert_eq!(replicas(&cancelled), [1, 2], "{release}");
+
+        let moved_back = run(&on(release).replace("cancel-reassignment", "reassign 1,2"));
+        assert_eq!(partition(&cancelled), partition(&moved_back), "{release}");
+    }
+
+    let kraft = run(&on("3.9"));
+    assert!(is_refused(&kraft) && lost(&kraft).is_empty());
+}
+
+#[test]
+fn a_cancellation_elects_only_from_the_isr() {
+    let in_sync = during_reassignment("2.8", "cancel-reassignment");
+    assert_eq!(leadership(&in_sync), (Some(1), vec![1, 2]));
+    assert!(lost(&in_sync).is_empty());
+
+    // Unlike KRaft, it does not force an original replica into the ISR.
+    let steps =
+        "stop 1 / then stop 2 / then pause-fetch 1 / then start 1 / then cancel-reassignment";
+    let behind = during_reassignment("2.8 unclean=true", steps);
+    assert_eq!(
+        (leadership(&behind).0, replicas(&behind)),
+        (None, vec![1, 2])
+    );
+}
+
+#[test]
+fn a_cancellation_restores_the_order_of_the_removed_replicas() {
+    let run = run(
+        "set version=2.8 replicas=2,1 brokers=1,2,3,4 / then pause-fetch 4 / \
+                   then reassign 3,4 / then cancel-reassignment",
+    );
+    assert_eq!(replicas(&run), [2, 1]);
+}
+
+#[test]
+fn a_broker_that_is_not_alive_cannot_be_added_from_2_4() {
+    let on = |release| run(&script("zookeeper-dead-target").replace("2.8", release));
+    for release in ["2.4", "2.8", "3.9 rule.controller=zookeeper"] {
+        let run = on(release);
+        assert!(is_refused(&run), "{release}");
+        assert_eq!(replicas(&run), [1, 2], "{release}");
+    }
+    for release in ["2.3", "3.9"] {
+        assert_eq!(replicas(&on(release)), [2, 3], "{release}");
+    }
+}
+
+#[test]
+fn only_an_added_broker_without_a_session_is_refused() {
+    for (steps, expected) in [
+        ("reassign 3,6", true),
+        // Broker 4 is still being added.
+        ("stop 4 / then reassign 4,5", true),
+        ("stop 2 / then reassign 2,5", false),
+        ("kill 5 / then reassign 3,5", false),
+        ("kill 5 / then await-fenced 5 / then reassign 3,5", true),
+        ("stop 1 / then cancel-reassignment", false),
+    ] {
+        let run = during_reassignment("2.8", steps);
+        assert_eq!(is_refused(&run), expected, "{steps}");
+    }
+}
+
+#[test]
+fn a_reassignment_to_the_same_replicas_begins_an_epoch_from_2_4() {
+    let epoch = |release| {
+        let run = run(&format!("set version={release} / then reassign 1,2,3"));
+        partition(&run).leader_epoch.0
+    };
+    assert_eq!([epoch("2.3"), epoch("2.4"), epoch("3.9")], [0, 1, 0]);
 }
 
 #[test]

@@ -2,6 +2,7 @@
 
 use highwater_core::kafka::event::{Event, EventKind};
 use highwater_core::kafka::map::Map;
+use highwater_core::scenario::Action;
 use highwater_core::scenario::value::StepOutcome;
 use highwater_core::sim::Run;
 use highwater_summary::{Analysis, Prominence};
@@ -90,13 +91,17 @@ fn write_with_folded_retries(
     }
 }
 
-/// Says why the step that `event` begins was skipped, if it was.
+/// Says why the step that `event` begins was skipped, or why its reassignment was refused. No event
+/// reports either.
 fn step_outcome(text: &Text, run: &Run, event: &Event) -> Option<String> {
     let EventKind::Step { step } = event.kind else {
         return None;
     };
     let outcome = &run.steps[step as usize].outcome;
-    matches!(outcome, StepOutcome::Impossible(_)).then(|| super::step::outcome(text, outcome))?
+    let action = &run.scenario.steps[step as usize].action;
+    let is_unreported = matches!(outcome, StepOutcome::Impossible(_))
+        || matches!(action, Action::Reassign(_) | Action::CancelReassignment);
+    is_unreported.then(|| super::step::outcome(text, outcome))?
 }
 
 fn changes_cluster(kind: &EventKind) -> bool {

@@ -1,5 +1,5 @@
 //! Starting and cancelling a reassignment (KIP-455). `PartitionChangeBuilder` handles its
-//! completion.
+//! completion. The ZooKeeper controller's rules are in `zookeeper.rs`.
 
 use super::{Controller, Exclusions, Step, because};
 use crate::kafka::cause::Rule;
@@ -15,8 +15,8 @@ impl Controller {
     /// (`ReplicationControlManager.changePartitionReassignment`).
     ///
     /// # Errors
-    /// INVALID_REPLICA_ASSIGNMENT for an empty target or an unknown broker; REQUEST_TIMED_OUT if
-    /// the controller is down.
+    /// INVALID_REPLICA_ASSIGNMENT for an empty target, an unknown broker or, with ZooKeeper, an
+    /// added broker that is not alive; REQUEST_TIMED_OUT if the controller is down.
     pub fn reassign<S: Sink>(
         &mut self,
         context: &Context<'_>,
@@ -33,8 +33,8 @@ impl Controller {
     /// Returns to the original replicas (`ReplicationControlManager.cancelPartitionReassignment`).
     ///
     /// # Errors
-    /// NO_REASSIGNMENT_IN_PROGRESS; INVALID_REPLICA_ASSIGNMENT if no original replica is in the ISR
-    /// and unclean election is off; REQUEST_TIMED_OUT if the controller is down.
+    /// NO_REASSIGNMENT_IN_PROGRESS; with KRaft, INVALID_REPLICA_ASSIGNMENT if no original replica
+    /// is in the ISR and unclean election is off; REQUEST_TIMED_OUT if the controller is down.
     pub fn cancel_reassignment<S: Sink>(
         &mut self,
         context: &Context<'_>,
@@ -53,9 +53,8 @@ impl Controller {
             return Err(KafkaError::InvalidReplicaAssignment);
         }
 
-        if step.zookeeper() && self.partition.is_reassigning() {
-            self.zookeeper_replace_reassignment(step, target);
-            return Ok(());
+        if step.zookeeper() {
+            return self.zookeeper_reassign(step, target, ChangeReason::Reassignment);
         }
 
         let current: BrokerSet = self.partition.replicas.iter().copied().collect();
@@ -88,6 +87,12 @@ impl Controller {
         }
 
         let replicas = self.partition.original_replicas();
+        if step.zookeeper() {
+            // This is an ordinary reassignment, which checks no ISR
+            // (`KafkaController.maybeBuildReassignment`).
+            return self.zookeeper_reassign(step, &replicas, ChangeReason::ReassignmentCancelled);
+        }
+
         let mut isr: BrokerSet = self
             .partition
             .isr
@@ -128,13 +133,8 @@ impl Controller {
         built: Option<BuiltChange>,
         reason: ChangeReason,
     ) {
-        let Some(mut built) = built else { return };
-        if step.zookeeper() {
-            // With ZooKeeper, a reassignment bumps the leader epoch
-            // (`KafkaController.updateLeaderEpochAndSendRequest`). Setting the leader field causes
-            // the bump.
-            built.change.leader.get_or_insert(self.partition.leader);
+        if let Some(built) = built {
+            self.commit(step, built, because(reason, Rule::Reassignment, None));
         }
-        self.commit(step, built, because(reason, Rule::Reassignment, None));
     }
 }

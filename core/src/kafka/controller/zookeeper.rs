@@ -6,6 +6,7 @@
 use super::{BrokerState, Controller, Step, because};
 use crate::kafka::cause::{Cause, Rule};
 use crate::kafka::change_builder::BuiltChange;
+use crate::kafka::error::KafkaError;
 use crate::kafka::event::{ChangeReason, Election, EventKind};
 use crate::kafka::ids::{BrokerId, BrokerSet, EventId};
 use crate::kafka::message::HeartbeatRequest;
@@ -121,16 +122,17 @@ impl Controller {
         }
     }
 
-    /// Replaces the reassignment in progress by one from the original replicas to `target`
+    /// Starts a reassignment from the original replicas to `target`, in place of any in progress
     /// (`KafkaController.onPartitionReassignment`).
     ///
     /// The added replicas that `target` lacks are removed at once, even the leader. Only a
     /// reassignment that is already complete elects a successor (KAFKA-14808).
-    pub(super) fn zookeeper_replace_reassignment<S: Sink>(
+    pub(super) fn zookeeper_reassign<S: Sink>(
         &mut self,
         step: &mut Step<'_, S>,
         target: &[BrokerId],
-    ) {
+        reason: ChangeReason,
+    ) -> Result<(), KafkaError> {
         let without = |list: &[BrokerId], others: &[BrokerId]| -> Vec<BrokerId> {
             list.iter()
                 .copied()
@@ -140,6 +142,18 @@ impl Controller {
         let original = self.partition.original_replicas();
         let mut adding = without(target, &original);
         let mut removing = without(&original, target);
+
+        let release = step.settings.release;
+        if release.has(Feature::AddedReplicasMustBeAlive)
+            && adding.iter().any(|b| !self.is_active(*b))
+        {
+            return Err(KafkaError::InvalidReplicaAssignment);
+        }
+        // Before KIP-455, the controller ignores a request for the present assignment
+        // (`KafkaController.maybeTriggerPartitionReassignment`).
+        if !release.has(Feature::CancelReassignment) && target == original {
+            return Ok(());
+        }
 
         let is_complete = (adding.is_empty() && removing.is_empty())
             || target.iter().all(|b| self.partition.isr.contains(*b));
@@ -169,6 +183,8 @@ impl Controller {
         };
 
         let change = PartitionChange {
+            // Set even if unchanged, because that bumps the leader epoch
+            // (`KafkaController.updateLeaderEpochAndSendRequest`).
             leader: Some(leader),
             isr: Some(isr),
             replicas: Some(replicas),
@@ -176,8 +192,9 @@ impl Controller {
             removing: Some(removing),
             ..PartitionChange::default()
         };
-        let why = because(ChangeReason::Reassignment, Rule::Reassignment, None);
+        let why = because(reason, Rule::Reassignment, None);
         self.commit(step, BuiltChange { change, election }, why);
+        Ok(())
     }
 
     /// Keeps a ZooKeeper session alive or renews an expired one
