@@ -104,7 +104,12 @@ fn main_part(text: &Text, session: &Session) -> Part {
         return harm.or_else(stopped).unwrap_or(Part::Data);
     }
 
+    // A lesser problem would suggest that the data is safe, which errors leave unknown.
     let parts = AnswerDiff::PARTS_BY_SERIOUSNESS;
+    if !session.errors().is_empty() {
+        return worst_of(&parts, Severity::Loss).unwrap_or(Part::Data);
+    }
+
     let changed = || Some(session.flip()?.part);
     worst_of(&parts, Severity::Loss)
         .or_else(changed)

@@ -15,13 +15,14 @@ use crate::store::use_lab;
 pub fn FigureAnswer(parts: Parts) -> impl IntoView {
     let text = use_text();
     let is_revealed = use_lab().select(|session| session.until().is_none());
+    let has_errors = use_lab().select(|session| !session.errors().is_empty());
     let is_open = RwSignal::new(false);
     let answer = move |session: &Session| ShortAnswer::for_figure(text, session, parts);
 
     view! {
         <Show when=move || is_revealed.get()>
             <div class="verdict">
-                <ShortVerdict answer><Disclosure is_open /></ShortVerdict>
+                <ShortVerdict answer><Disclosure is_open attr:hidden=has_errors /></ShortVerdict>
                 <Show when=move || is_open.get()><FullVerdict /></Show>
             </div>
         </Show>

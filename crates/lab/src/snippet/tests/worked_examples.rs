@@ -268,6 +268,33 @@ fn the_cause_names_an_impossible_start_and_an_exit() {
 }
 
 #[test]
+fn a_short_answer_is_unknown_while_the_script_has_errors() {
+    const UNKNOWN: &str = "Data: unknown (the script has errors)";
+    let text = Text::english();
+    for (script, expected) in [
+        ("produce~kil_1", vec![UNKNOWN]),
+        ("produce~.stop_3~kil_1&b.acks=1", vec![UNKNOWN; 2]),
+        (
+            "set_acks=1~pause-fetch_2,3~.produce~.kill_1~.await-fenced_1~.strt_1",
+            vec!["Data: m1 lost after its ack (only crashed broker 1 has it)"],
+        ),
+    ] {
+        let (session, options) = Session::of_widget(&format!("?script={script}&answer=short&v=1"));
+        let ShortAnswer { results, reason, .. } = ShortAnswer::for_figure(&text, &session, Parts::ALL);
+        let words: Vec<_> = results.iter().map(|(words, _)| words.as_str()).collect();
+        assert_eq!((&words, reason.len()), (&expected, 0), "{script}");
+
+        let options = ExportOptions {
+            figure: options.figure,
+            ..ExportOptions::default()
+        };
+        let picture = Export::of(&session, &text, &options).svg;
+        assert!(picture.contains(expected[0]), "{script}");
+        assert!(!picture.contains("nothing lost"), "{script}");
+    }
+}
+
+#[test]
 fn data_says_when_an_unclean_election_would_recover_a_record() {
     let data = |steps: &str| {
         let session = Session::from_link(&format!("?script=set_min.isr=1~{steps}&v=1"));
