@@ -40,6 +40,15 @@ test("zones and voters add rows, and the advice moves to three zones", async ({ 
   await expect(page.getByRole("button", { name: "Pause" }).and(page.locator("#play"))).toBeVisible();
 });
 
+test("controllers on the brokers keep a zone each at another replication factor", async ({ page }) => {
+  await open(page, "check/en/");
+  await page.getByLabel("Replicas per zone").selectOption({ label: "1 + 1 + 1" });
+  await page.getByLabel("Controllers").selectOption({ label: "on the brokers" });
+  await page.getByRole("radiogroup", { name: "replication factor" }).getByRole("radio", { name: "5" }).check();
+  await expect(page.getByLabel("Controllers").locator(":checked")).toHaveText("on the brokers");
+  await expect(cells(page, "A zone is lost").nth(1)).toContainText("stopped for 11.8", SEARCH);
+});
+
 test("the headline is first, states the loss's condition, and says what a setting changed", async ({ page }) => {
   await open(page, "check/en/?eligible.leader.replicas=off");
   await expect(page.getByText("That happens if both followers have already left the ISR.")).toBeInViewport(SEARCH);

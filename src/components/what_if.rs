@@ -79,7 +79,7 @@ pub fn WhatIfTable(
             view! { <FailureRow incident cluster report row_texts /> }.into_any()
         }
         ListedFailure::NeedsZones(incident) => {
-            view! { <AddZonesRow incident cluster on_apply /> }.into_any()
+            view! { <AddZonesRow incident cluster settings on_apply /> }.into_any()
         }
     };
 

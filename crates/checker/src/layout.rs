@@ -13,9 +13,11 @@ use crate::query::SettingOverrides;
 use crate::zones::{ZONE_NAMES, at_least_three_zones, brokers_without_rack, replicas_by_zone};
 
 /// Returns a `broker.rack` value that spreads the replicas over `zones` zones (1 to 3), such as
-/// `1:a,2:a,3:b` for two. Brokers without a replica are assigned to the zones in turn.
+/// `1:a,2:a,3:b` for two. Brokers without a replica are assigned to the zones in turn, starting
+/// with any that the replicas leave empty.
 fn evenly_spread_racks(cluster: &Script, zones: usize) -> String {
     let settings = cluster.settings();
+    let used = zones.min(settings.replicas.len());
     let spare = settings
         .brokers
         .iter()
@@ -24,8 +26,8 @@ fn evenly_spread_racks(cluster: &Script, zones: usize) -> String {
         .replicas
         .iter()
         .enumerate()
-        .map(|(index, id)| (id, index * zones / settings.replicas.len()));
-    let spare_zones = spare.zip((0..zones).cycle());
+        .map(|(index, id)| (id, index * used / settings.replicas.len()));
+    let spare_zones = spare.zip((0..zones).cycle().skip(used));
 
     let racks: BTreeMap<_, _> = replica_zones
         .chain(spare_zones)
@@ -125,19 +127,38 @@ pub fn set_replication_factor(query: &mut SettingOverrides, factor: &str, zones:
         zones.count = replicas_by_zone(&before).len().min(ZONE_NAMES.len());
     }
 
+    let voters = before.placement().voters();
+    let is_on_brokers = voters.iter().any(|it| matches!(it, Voter::Broker(_)));
+    if is_on_brokers {
+        // A voter implies its broker, so the old ids would decide the size of the cluster.
+        let first: Vec<_> = (1..).map(BrokerId).take(voters.len().min(3)).collect();
+        query.set(VOTERS, &format_ids(&first));
+    }
+
     query.remove(BROKERS);
     query.remove(RACK);
     query.set(REPLICATION_FACTOR, factor);
-    let (after, _) = query.resolve();
-
     if zones.count > 0 {
-        let used = zones.count.min(after.settings().replicas.len());
-        query.set(RACK, &evenly_spread_racks(&after, used));
+        query.set(RACK, &evenly_spread_racks(&query.resolve().0, zones.count));
     }
-    zones.racks = query.resolve().0.get(RACK);
 
-    let is_broker = |voter: &Voter| matches!(voter, Voter::Broker(_));
-    if before.placement().voters().iter().any(is_broker) {
+    // The voters depend on the new zones.
+    let (after, _) = query.resolve();
+    zones.racks = after.get(RACK);
+    if is_on_brokers {
         query.set(VOTERS, &voters_on_brokers(&after));
+    }
+}
+
+/// Sets or removes `broker.rack`. A quorum that was [`voters_on_brokers`] follows the new zones.
+pub fn set_zones(query: &mut SettingOverrides, racks: Option<&str>) {
+    let (before, _) = query.resolve();
+    match racks {
+        Some(racks) => query.set(RACK, racks),
+        None => query.remove(RACK),
+    }
+
+    if before.get(VOTERS) == Some(voters_on_brokers(&before)) {
+        query.set(VOTERS, &voters_on_brokers(&query.resolve().0));
     }
 }

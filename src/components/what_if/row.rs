@@ -5,7 +5,6 @@ use highwater_checker::what_if::{Incident, WhatIfReport};
 use highwater_checker::{SettingOverrides, layout};
 use highwater_core::scenario::Script;
 use highwater_i18n::say;
-use highwater_summary::setting_names::RACK;
 use leptos::prelude::*;
 
 use crate::components::script_link::ScriptLink;
@@ -92,11 +91,16 @@ pub fn FailureRow(
 pub fn AddZonesRow(
     incident: Incident,
     cluster: Memo<Script>,
+    settings: Signal<SettingOverrides>,
     on_apply: Callback<SettingOverrides>,
 ) -> impl IntoView {
     let text = use_text();
     let button = move |(racks, label): (String, String)| {
-        let apply = move |_| on_apply.run([(RACK, &racks)].into_iter().collect());
+        let apply = move |_| {
+            let mut changed = settings.get_untracked();
+            layout::set_zones(&mut changed, Some(&racks));
+            on_apply.run(changed);
+        };
         view! { <button class="btn" on:click=apply>{label}</button> }
     };
     let buttons = move || {

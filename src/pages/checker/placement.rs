@@ -45,9 +45,13 @@ pub fn PlacementControls(query: RwSignal<SettingOverrides>) -> impl IntoView {
                 .get(name)
                 .unwrap_or_else(|| UNSET_OPTION.to_owned())
         });
-        let on_change = Callback::new(move |value: String| match value.as_str() {
-            UNSET_OPTION => query.write().remove(name),
-            value => query.write().set(name, value),
+        let on_change = Callback::new(move |value: String| {
+            let value = Some(value.as_str()).filter(|value| *value != UNSET_OPTION);
+            match (name, value) {
+                (RACK, racks) => layout::set_zones(&mut query.write(), racks),
+                (_, Some(value)) => query.write().set(name, value),
+                (_, None) => query.write().remove(name),
+            }
         });
         view! { <SelectField label options value on_change /> }
     };

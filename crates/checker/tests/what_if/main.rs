@@ -246,6 +246,41 @@ fn a_new_replication_factor_keeps_the_number_of_zones() {
 }
 
 #[test]
+fn voters_on_the_brokers_keep_a_zone_each_at_any_replication_factor() {
+    let mut query = query("broker.rack=1:a,2:b,3:c voters=1,2,3");
+    let zones = &mut layout::WantedZones::default();
+    for (factor, racks, voters) in [
+        ("5", "1:a,2:a,3:b,4:b,5:c", "1,3,5"),
+        ("4", "1:a,2:a,3:b,4:c", "1,3,4"),
+        ("2", "1:a,2:b,3:c", "1,2,3"),
+        ("5", "1:a,2:a,3:b,4:b,5:c", "1,3,5"),
+    ] {
+        layout::set_replication_factor(&mut query, factor, zones);
+        assert_eq!(
+            [query.value("broker.rack"), query.value("voters")],
+            [racks, voters]
+        );
+    }
+
+    let cluster = what_if::cluster(&query).expect("valid settings");
+    let row = WhatIfRow::new(Incident::Zone, &cluster).expect("a row");
+    let run = SimulatedRun::of(&row.script).expect("a valid script");
+    assert_eq!(stops(&run)[0], Some(12));
+    assert_eq!((run.answer.writes.delay().0 + 50) / 100, 118);
+}
+
+#[test]
+fn voters_on_the_brokers_follow_new_zones_and_other_voters_stay() {
+    for (voters, expected) in [("1,2,3", "1,3,5"), ("2,3,4", "2,3,4")] {
+        let mut query = query(&format!("rf=5 voters={voters}"));
+        layout::set_zones(&mut query, Some("1:a,2:a,3:b,4:b,5:c"));
+        assert_eq!(query.value("voters"), expected);
+        layout::set_zones(&mut query, None);
+        assert_eq!(query.value("voters"), voters);
+    }
+}
+
+#[test]
 fn the_zones_outlast_a_lower_replication_factor_until_others_are_chosen() {
     let mut query = query("");
     let zones = &mut layout::WantedZones::default();
