@@ -53,6 +53,18 @@ test("links to a lesson, an unknown recording or a newer version say what to do"
   await expect(page.getByRole("radio", { name: "Real cluster" })).toBeChecked();
 });
 
+test("a comparison saves the run that the user chooses @phone", async ({ page }) => {
+  await open(page, "?scenario=four-toggles&b.acks=1&v=1");
+  await showTab(page, "Script");
+  await expect(button(page, "Save run A")).toBeVisible();
+  const [download] = await Promise.all([page.waitForEvent("download"), button(page, "Save run B").click()]);
+  expect(download.suggestedFilename()).toMatch(/-B\.hw$/);
+
+  const [chooser] = await Promise.all([page.waitForEvent("filechooser"), button(page, "Open a file").click()]);
+  await chooser.setFiles(await download.path());
+  await expect(editor(page)).toHaveValue(/acks=1/);
+});
+
 test("a script too long for a link is saved and reopened as a file", async ({ page }) => {
   const script = `title Mine\n${"# a comment that takes up room\n".repeat(300)}at 0ms produce\n`;
   await open(page);

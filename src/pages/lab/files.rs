@@ -185,13 +185,27 @@ pub fn OpenButton() -> impl IntoView {
     }
 }
 
+/// Saves the script as a file. A comparison has a button for each run.
 #[component]
 pub fn SaveScriptButton() -> impl IntoView {
     let lab = use_page().lab;
     let text = use_text();
-    let save = move |_| {
-        let name = lab.peek(|session| naming::file_name(text, session, "hw"));
-        download::save(&name, "text/plain", lab.script.get().as_bytes());
+    let is_comparing = lab.select(|session| session.compared().is_some());
+
+    let button = move |side: usize, label: String| {
+        let save = move |_| {
+            let name = lab.peek(|session| naming::file_name(text, session, side));
+            let script = lab.peek(|session| session.script_of_run(side));
+            download::save(&name, "text/plain", script.as_bytes());
+        };
+        view! { <button type="button" class="btn" on:click=save>{label}</button> }
     };
-    view! { <button type="button" class="btn" on:click=save>{say!(text, SaveScript)}</button> }
+    move || {
+        if is_comparing.get() {
+            let label = |run| say!(text, SaveRun, run);
+            vec![button(0, label("A")), button(1, label("B"))]
+        } else {
+            vec![button(0, say!(text, SaveScript))]
+        }
+    }
 }

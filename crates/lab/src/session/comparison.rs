@@ -11,7 +11,7 @@ use highwater_core::sim::matrix::Toggles;
 use highwater_diagram::clock::Clock;
 use highwater_summary::trial::SettingsChange;
 
-use super::editing::rewrite;
+use super::editing::{lines, rewrite};
 use super::naming;
 use super::run_result::RunResult;
 use super::state::{CommandError, Session};
@@ -196,6 +196,18 @@ impl Session {
             // move, so the reset marks the playhead as not placed.
             self.seek(self.default_playhead());
             self.player.reset(false);
+        }
+    }
+
+    /// The editor's text with the settings of a run. `side` is its index in [`Session::runs`].
+    pub fn script_of_run(&self, side: usize) -> String {
+        match self.compared().filter(|_| side > 0) {
+            None => self.text.to_string(),
+            Some(b) if self.errors.is_empty() => {
+                rewrite::with_settings(&self.text, &b.result.script)
+            }
+            // The run lacks the invalid lines, which the user still has to correct.
+            Some(b) => lines::with_settings(&self.text, &b.overrides),
         }
     }
 

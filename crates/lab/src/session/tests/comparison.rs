@@ -2,13 +2,13 @@
 
 use highwater_core::kafka::settings::Acks;
 use highwater_core::sim::compare::{Kind, Subject};
-use highwater_i18n::Key;
+use highwater_i18n::{Key, Text};
 use highwater_summary::trial::SettingsChange;
 
 use super::{at, open, set};
 use crate::explain::ChangeRemark;
 use crate::session::state::CommandError;
-use crate::session::{Command, Session};
+use crate::session::{Command, Session, naming};
 use crate::toggle::Toggle;
 
 fn with(name: &str, value: &str) -> Command {
@@ -220,4 +220,42 @@ fn elr_without_effect_on_an_old_release_is_blamed_on_the_release() {
         "{:?}",
         session.reply.remark
     );
+}
+
+#[test]
+fn the_saved_script_of_each_run_reproduces_it() {
+    for link in [
+        "?scenario=four-toggles&b.elr=on&v=1",
+        "?scenario=two-restarts&b.version=0.11&v=1",
+        "?scenario=four-toggles-traffic&acks=1&b.acks=all&b.client=librdkafka&v=1",
+        "?script=produce~.kill_leader&b.replicas=2,1,3&v=1",
+    ] {
+        let session = Session::from_link(link);
+        assert_ne!(session.script_of_run(0), session.script_of_run(1), "{link}");
+        for (side, result) in session.runs().enumerate() {
+            let saved = Session::of_script(&session.script_of_run(side));
+            assert_eq!(saved.scenario().settings, *result.script.settings());
+            assert!(saved.result().run.events == result.run.events, "{link}");
+        }
+    }
+}
+
+#[test]
+fn run_b_is_saved_under_its_own_name_with_the_comments_and_the_errors() {
+    let mut session = Session::of_script("title Mine\nset acks=1 # why\nproduce\n");
+    let name = |session: &Session, side| naming::file_name(&Text::english(), session, side);
+    assert_eq!(name(&session, 0), "Mine.hw");
+
+    session.apply(with("acks", "0"));
+    assert_eq!(
+        [name(&session, 0), name(&session, 1)],
+        ["Mine-A.hw", "Mine-B.hw"]
+    );
+    assert_eq!(
+        session.script_of_run(1),
+        "title Mine\nset acks=0 # why\nproduce\n"
+    );
+
+    session.apply(Command::EditText("set acks=1\nkil 1\n".to_owned()));
+    assert_eq!(session.script_of_run(1), "set acks=0\nkil 1\n");
 }
