@@ -197,6 +197,7 @@ test("a pasted snippet of aa7fb9c6 fills in Share with its names and titles", as
   await open(page, "?scenario=state-e&v=1");
   await paste(page, fileOf020("snippet-worked.html"));
   await button(page, "Share").click();
+  await button(page, "Make a figure for a post").click();
   await expect(page.getByLabel("Name of broker 2")).toHaveValue("F1");
   await expect(page.getByLabel("Title of row 2")).toHaveValue("L appends five records");
 });

@@ -212,10 +212,7 @@ fn links_of_ddd2747_keep_their_view() {
 }
 
 /// Opens a link to the lab or a widget. The links to What if are in `e2e/tests/released.spec.ts`.
-fn open_listed(
-    list: &'static str,
-    name: &str,
-) -> (Session, WidgetOptions) {
+fn open_listed(list: &'static str, name: &str) -> (Session, WidgetOptions) {
     let (_, query) = link(list, name).split_once('?').unwrap();
     let (session, options) = Session::of_widget(query);
     assert_eq!(options.mistakes, [], "{name}");
