@@ -58,6 +58,7 @@ mod setup;
 mod shorthand;
 mod step_line;
 pub mod time;
+pub mod title;
 #[cfg(feature = "json")]
 pub mod trace;
 mod traffic;

@@ -5,7 +5,7 @@ import { button, drop, editor, LAB, paste, showDetails, showTab, title, verdict 
 import { expect, open, ready, test } from "../helpers/page";
 import { download, snippetOf } from "../helpers/share";
 
-const COMMENTED = "title Outage\n# INC-4711 customer Acme, db password hunter2\nset acks=1\nproduce\nkill 1\n";
+const COMMENTED = "title Outage # hunter2\n# INC-4711 customer Acme, db password hunter2\nset acks=1\nproduce\nkill 1\n";
 const PROPERTIES = "bootstrap.servers=prod-kafka.corp.example:9093\nacks=1\nssl.keystore.password=hunter2\n";
 const LONG_COMMENTS = `title 긴 스크립트\n${"after 1s produce # 전송: 리더가 팔로워의 응답을 기다리는지 확인한다\n".repeat(40)}`;
 const MANY_STEPS = `title Many steps\n${"after 1ms check\n".repeat(1000)}`;
@@ -135,6 +135,7 @@ test("only the link has the comments, and a picture holds the run that it draws"
   const dialog = page.getByRole("dialog", { name: "Share" });
   await button(page, "Share").click();
   await expect(sharedLink(page)).toHaveValue(/hunter2/);
+  await expect(page).toHaveTitle(/ · Outage · Highwater$/);
   await button(dialog, "Close").click();
 
   await replaceScript(page, "produce 5 # hunter2\nkil 1\n");

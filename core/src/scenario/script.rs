@@ -297,11 +297,11 @@ impl Script {
 
     /// Formats the expanded scenario, as [`print()`] does, but with the [named
     /// settings](Script::named_settings). The voters are left out, because the expanded steps
-    /// replace them.
+    /// replace them, and so is the title's comment.
     pub fn print_expanded(&self) -> String {
         let mut entries = self.named_settings();
         entries.retain(|(name, _)| *name != names::VOTERS);
-        print_with_settings(self.scenario(), &entries)
+        print_with_settings(&self.scenario().with_public_title(), &entries)
     }
 
     /// Formats the start section, or returns an empty string if there is none. Zones and a default

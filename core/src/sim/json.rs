@@ -141,8 +141,8 @@ fn document(run: &Run) -> RunJson<'_> {
     let verdict = judge::verdict(run);
     RunJson {
         form: FORM,
-        title: &scenario.title,
-        script: print(scenario),
+        title: scenario.public_title(),
+        script: print(&scenario.with_public_title()),
         settings: &scenario.settings,
         end: run.end,
         cut_off: run.cut_off,

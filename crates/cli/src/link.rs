@@ -2,6 +2,7 @@
 
 use highwater_core::scenario::Script;
 use highwater_lab::link::{self, Content, View};
+use highwater_lab::session::editing::comments::without_comments;
 
 use crate::error::Result;
 use crate::input::Input;
@@ -78,8 +79,13 @@ pub fn view_of(input: &Input, overrides: &Overrides) -> Result<View> {
     overrides.apply_to_script(&mut parsed, input)?;
 
     let printed = parsed.to_string();
-    let is_unchanged = Script::parse(&text).is_ok_and(|original| original.to_string() == printed);
-    let script = if is_unchanged { text } else { printed };
+    let script = match Script::parse(&text) {
+        Ok(original) if original.to_string() == printed => text,
+        // Printing has dropped every comment but the title's.
+        Ok(_) => without_comments(&printed),
+        // JSON and recordings have no comment in their titles.
+        Err(_) => printed,
+    };
     Ok(View {
         content: Content::Script(script),
         ..View::default()

@@ -114,7 +114,7 @@ impl Args {
     /// Formats the plain-text report of a run, with or without `--story`.
     fn format_run(&self, script: &Script, run: &sim::Run) -> String {
         let text = Text::bundled(self.lang);
-        let title = &run.scenario.title;
+        let title = run.scenario.public_title();
         let mut out = String::new();
         if !title.is_empty() {
             out.push_str(&format!("{title}\n\n"));

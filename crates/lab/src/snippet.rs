@@ -78,9 +78,9 @@ impl Embed {
         let mut view = link::read(&published.link(Some(form.locale.folder()))).view;
         form.apply_to_view(&mut view);
         let name = match (&form.lesson, &view.content) {
-            (Some(step), _) => &step.slug,
+            (Some(step), _) => step.slug.as_str(),
             (_, link::Content::Library(id) | link::Content::Recording(id)) => id,
-            (_, link::Content::Script(_)) => &session.scenario().title,
+            (_, link::Content::Script(_)) => session.scenario().public_title(),
         };
 
         Embed {

@@ -30,6 +30,7 @@ pub struct FailoverOutput {
 /// Formats a recording as JSON, with each script line and each step on its own line so that diffs
 /// are readable.
 pub fn to_json(id: &str, release: &str, scenario: &Scenario, observed: &DriverOutput) -> String {
+    let scenario = &scenario.with_public_title();
     let script: Vec<Value> = scenario::print(scenario).lines().map(Value::from).collect();
     let mut fields = vec![
         ("id", Value::from(id).to_string()),

@@ -132,7 +132,11 @@ fn a_picture_opens_the_view_that_it_shows() {
 fn a_picture_omits_the_comments_that_a_link_keeps() {
     let script = place("commented.hw");
     let json = place("commented.json");
-    std::fs::write(&script, "title Outage\n# password hunter2\nproduce\n").expect("a file");
+    std::fs::write(
+        &script,
+        "title Outage # hunter2\n# password hunter2\nproduce\n",
+    )
+    .expect("a file");
     let steps = "{\"title\": \"Outage\", // password hunter2\n\"steps\": [{\"do\": \"produce\"}]}";
     std::fs::write(&json, steps).expect("a file");
     let [script, json] = [&script, &json].map(|path| path.to_str().expect("UTF-8"));

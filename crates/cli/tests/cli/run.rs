@@ -215,6 +215,28 @@ fn a_released_run_keeps_its_keys_and_its_script_reproduces_it() {
 }
 
 #[test]
+fn an_output_without_comments_omits_that_of_the_title() {
+    let name = file("title-comment.hw", "title Outage # INC-4711\nproduce\n");
+    for output in [
+        printed(&[&name]),
+        printed(&[&name, "--story"]),
+        printed(&[&name, "--json"]),
+        success(highwater("link", &[&name, "--set", "acks=1"], "")),
+    ] {
+        assert!(output.contains("Outage"), "{output}");
+        assert!(!output.contains("INC-4711"), "{output}");
+    }
+    assert!(success(highwater("link", &[&name], "")).contains("INC-4711"));
+}
+
+#[test]
+fn the_transcript_says_that_a_reassignment_was_refused() {
+    let told = printed(&["core/tests/engine/scripts/zookeeper-dead-target.hw"]);
+    let refusal = "Reassign to 2,3. The step failed with INVALID_REPLICA_ASSIGNMENT.";
+    assert!(told.contains(refusal), "{told}");
+}
+
+#[test]
 fn all_adds_messages_and_idle_events() {
     let name = file("all.scenario", LOST);
     let (plain, all) = (printed(&[&name]), printed(&[&name, "--all"]));

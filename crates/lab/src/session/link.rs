@@ -99,9 +99,10 @@ impl Session {
     pub fn for_publishing(&self) -> Session {
         let mut session = self.clone();
         if !self.errors.is_empty() {
-            session.text = self.result.script.to_string().into();
+            session.text = without_comments(&self.result.script.to_string()).into();
             session.errors = Arc::default();
-        } else if self.recording().is_none() {
+        } else if self.recording().is_none_or(|it| it.id.is_empty()) {
+            // A built-in recording is passed on as its id.
             session.text = without_comments(&self.text).into();
         }
         session

@@ -8,6 +8,7 @@ use highwater_core::scenario::{Scenario, parse};
 use highwater_i18n::{Text, say};
 
 use super::library;
+use super::run_names::LETTERS;
 use super::state::{Origin, Session};
 
 /// Finds the built-in scenario with the same title, initial state and steps as the open one. Its
@@ -74,7 +75,7 @@ pub fn name(text: &Text, session: &Session) -> String {
     let scenario = session.scenario();
     if let Some(entry) = library_entry(session) {
         text.fill(entry.name, &[])
-    } else if scenario.title.is_empty()
+    } else if scenario.public_title().is_empty()
         || script_with_same_title(session).is_some_and(|script| !has_same_steps(script, scenario))
     {
         if scenario.has_traffic() {
@@ -83,12 +84,13 @@ pub fn name(text: &Text, session: &Session) -> String {
             say!(text, Untitled)
         }
     } else {
-        scenario.title.clone()
+        scenario.public_title().to_owned()
     }
 }
 
-/// A file name derived from the scenario's name.
-pub fn file_name(text: &Text, session: &Session, extension: &str) -> String {
+/// The name of the file for [`Session::script_of_run`]. In a comparison, it ends in the run's
+/// letter.
+pub fn file_name(text: &Text, session: &Session, side: usize) -> String {
     let name = name(text, session);
     let words: Vec<&str> = name
         .split(|c: char| !c.is_alphanumeric())
@@ -99,7 +101,10 @@ pub fn file_name(text: &Text, session: &Session, extension: &str) -> String {
     } else {
         words.join("-")
     };
-    format!("{stem}.{extension}")
+    match session.compared() {
+        Some(_) => format!("{stem}-{}.hw", LETTERS[side]),
+        None => format!("{stem}.hw"),
+    }
 }
 
 /// Returns the name of a Kafka release, such as "Kafka 0.10", or `None` if it is the default.

@@ -4,6 +4,7 @@
 
 use highwater_core::scenario::{Scenario, Script, Statement, Step, print};
 
+use super::comments::is_title;
 use super::lines;
 use super::statements::StatementEdits;
 
@@ -49,8 +50,10 @@ fn rewrite_header(header: &str, script: &Script, wanted: &[(&'static str, String
         return edited;
     }
 
+    // The title is printed with its own comment.
     let comments: String = header
         .lines()
+        .filter(|line| !is_title(line))
         .filter_map(lines::comment)
         .flat_map(|comment| [comment, "\n"])
         .collect();

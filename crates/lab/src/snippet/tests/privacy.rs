@@ -3,9 +3,9 @@
 use super::*;
 use crate::export::metadata;
 use crate::figure::TableEntry;
+use crate::session::naming;
 
-const COMMENTED: &str =
-    "title Outage\n# INC-4711 customer Acme, db password hunter2\nset acks=1\nproduce\nkill 1\n";
+const COMMENTED: &str = "title Outage # hunter2\n# INC-4711 customer Acme, db password hunter2\nset acks=1\nproduce\nkill 1\n";
 
 fn figure(session: &Session, kind: FigureKind, platform: Platform, rows: &str) -> Embed {
     let mut form = EmbedForm {
@@ -24,6 +24,7 @@ fn assert_has_no_comment(embed: Embed, session: &Session) {
     assert_eq!(embed.errors(session, &text), [""; 0]);
     for published in [
         embed.picture(session, &text).svg,
+        embed.picture_file_name(),
         embed.preview_url(None),
         embed.with_fallback_text(session, &text).code(),
     ] {
@@ -60,6 +61,28 @@ fn only_a_link_keeps_the_comments() {
 }
 
 #[test]
+fn a_titles_comment_stays_in_the_editor_and_out_of_the_name() {
+    let text = Text::english();
+    for (title, name) in [
+        ("Outage # INC-4711", "Outage"),
+        ("Bug #7 # INC-4711", "Bug #7"),
+        ("# INC-4711", "Your scenario"),
+    ] {
+        let mut session = Session::of_script(&format!("title {title}\nproduce\n"));
+        session.apply(Command::SetSetting {
+            name: "acks".into(),
+            value: "1".into(),
+        });
+        let script = format!("title {title}\nset acks=1\nproduce\n");
+        assert_eq!(**session.text(), script);
+
+        assert_eq!(naming::name(&text, &session), name);
+        assert!(!naming::file_name(&text, &session, 0).contains("4711"));
+        assert!(!session.for_publishing().link(None).contains("4711"));
+    }
+}
+
+#[test]
 fn the_rows_of_a_table_lose_their_comments() {
     let session = Session::of_script(COMMENTED);
     let rows = format!(
@@ -92,7 +115,7 @@ fn a_picture_of_a_script_with_errors_holds_the_run_that_it_draws() {
         ] {
             let again = reopened(&picture);
             assert!(again.errors().is_empty());
-            assert_eq!(again.scenario(), session.scenario());
+            assert_eq!(**again.scenario(), session.scenario().with_public_title());
         }
         assert_has_no_comment(embed, &session);
     }
