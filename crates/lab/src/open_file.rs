@@ -104,6 +104,12 @@ pub fn pasted(text: &str) -> Result<Command, OpenError> {
         .or_else(|error| published::lab_link(text).map(open_or_refuse).ok_or(error))
 }
 
+/// Whether pasted text can never be part of a script, and so opens from the script editor too: a
+/// snippet, or a JSON object. A set such as `{1, 2}` has no colon.
+pub fn replaces_script(text: &str) -> bool {
+    published::lab_link(text).is_some() || (scenario_file::is_json(text) && text.contains(':'))
+}
+
 /// Refuses a link that would only fall back to the default scenario, such as one to a lesson or to
 /// another site.
 fn open_or_refuse(link: String) -> Command {
@@ -178,6 +184,18 @@ mod tests {
 
     use super::*;
     use crate::session::Session;
+
+    #[test]
+    fn json_replaces_the_script_and_a_part_of_a_script_does_not() {
+        let json = to_json(&parse("produce\nkill 1").unwrap());
+        for text in [json.clone(), format!("\u{feff}\r\n {json}")] {
+            assert!(replaces_script(&text), "{text}");
+            assert_eq!(pasted(&text), file(text.as_bytes()));
+        }
+        for text in ["kill 1", "{1, 2}", "# {\"acks\": 1}", ""] {
+            assert!(!replaces_script(text), "{text}");
+        }
+    }
 
     /// Decodes the file as a browser does, and opens it.
     fn file(bytes: &[u8]) -> Result<Command, OpenError> {

@@ -57,12 +57,11 @@ fn handle_paste(page: Page, event: web_sys::ClipboardEvent) {
         return;
     }
 
-    // A snippet is never part of a script, so it opens from the script editor too.
-    let opens_figure = || {
+    let replaces_script = || {
         event_target::<web_sys::Element>(&event).id() == EDITOR_ID
-            && published::lab_link(&transfer.text).is_some()
+            && open_file::replaces_script(&transfer.text)
     };
-    if transfer.is_empty() || (is_typing(&event) && !opens_figure()) {
+    if transfer.is_empty() || (is_typing(&event) && !replaces_script()) {
         return;
     }
 

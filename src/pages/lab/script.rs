@@ -7,44 +7,84 @@ use highwater_lab::error_span::ErrorSpan;
 use highwater_lab::session::Command;
 use leptos::prelude::*;
 use wasm_bindgen::JsCast;
-use web_sys::HtmlTextAreaElement;
+use web_sys::{Element, HtmlTextAreaElement, ScrollIntoViewOptions, ScrollLogicalPosition};
 
 use super::files::{OpenButton, SaveScriptButton};
 use super::state::use_page;
-use crate::browser::focus;
 use crate::components::copy_button::CopyButton;
 use crate::i18n::use_text;
 
 pub const EDITOR_ID: &str = "script-text";
 const MAX_ERRORS: usize = 20;
+/// A pause in typing of this many ms ends an undo step.
+const TYPING_PAUSE_MS: f64 = 1_000.0;
+/// The width of a monospaced character, relative to the font's size.
+const CHARACTER_WIDTH: f64 = 0.6;
 
 #[component]
 pub fn ScriptView() -> impl IntoView {
     let lab = use_page().lab;
     let text = use_text();
     let script = Signal::derive(move || lab.script.get().to_string());
-    let invalid = lab.select(|session| !session.errors().is_empty());
 
     view! {
-        <div class="lab-editor">
+        <div class="script-editor">
+            <ScriptText script />
+            <ScriptErrors />
+            <p class="quiet">{say!(text, ScriptHint)}</p>
+            <div class="lab-row">
+                <CopyButton content=script /><SaveScriptButton /><OpenButton />
+            </div>
+        </div>
+    }
+}
+
+/// The text area, with its line numbers.
+#[component]
+fn ScriptText(script: Signal<String>) -> impl IntoView {
+    let lab = use_page().lab;
+    let invalid = lab.select(|session| !session.errors().is_empty());
+
+    let last_input = StoredValue::new(0.0);
+    let edit = move |event| {
+        let now = js_sys::Date::now();
+        if now - last_input.get_value() >= TYPING_PAUSE_MS {
+            lab.dispatch(Command::FinishTyping);
+        }
+        last_input.set_value(now);
+        lab.dispatch(Command::EditText(event_target_value(&event)));
+    };
+
+    let line_count = Memo::new(move |_| lab.script.read().split('\n').count());
+    let numbers = move || {
+        let numbers: Vec<_> = (1..=line_count.get()).map(|it| it.to_string()).collect();
+        numbers.join("\n")
+    };
+    let digits = move || format!("--digits:{}", line_count.get().max(10).ilog10() + 1);
+    let scrolled = RwSignal::new(0);
+
+    view! {
+        <div class="script-text" style=digits>
             <textarea
                 id=EDITOR_ID
                 class="field"
-                aria-label=say!(text, ScriptAsText)
+                aria-label=say!(use_text(), ScriptAsText)
                 spellcheck="false"
                 autocapitalize="off"
                 autocomplete="off"
                 aria-invalid=move || invalid.get().to_string()
                 aria-describedby=move || invalid.get().then_some("script-errors")
                 prop:value=script
-                on:input=move |event| lab.dispatch(Command::EditText(event_target_value(&event)))
+                on:input=edit
                 on:change=move |_| lab.dispatch(Command::FinishTyping)
+                on:scroll=move |event| scrolled.set(event_target::<Element>(&event).scroll_top())
             />
-            <ScriptErrors />
-            <p class="quiet">{say!(text, ScriptHint)}</p>
-            <div class="lab-row">
-                <CopyButton content=script /><SaveScriptButton /><OpenButton />
-            </div>
+            <div
+                class="script-numbers"
+                aria-hidden="true"
+                data-numbers=numbers
+                style=move || format!("--scrolled:{}", scrolled.get())
+            />
         </div>
     }
 }
@@ -89,17 +129,12 @@ fn ErrorItem(error: ScriptError) -> impl IntoView {
         selection,
     } = ErrorSpan::new(&page.lab.script.get_untracked(), &error);
 
+    let place = (error.line, error.column);
     let select = move |_| {
         page.reveal_script();
         request_animation_frame(move || {
-            if let Some(editor) = document().get_element_by_id(EDITOR_ID) {
-                // A text area clamps the range instead of failing.
-                let _ = editor
-                    .unchecked_ref::<HtmlTextAreaElement>()
-                    .set_selection_range(selection.0, selection.1);
-            }
+            reveal_selection(selection, place);
         });
-        focus::after_render(EDITOR_ID);
     };
 
     view! {
@@ -108,4 +143,27 @@ fn ErrorItem(error: ScriptError) -> impl IntoView {
             <pre translate="no">{before}<u>{marked}</u>{after}</pre>
         </li>
     }
+}
+
+/// Selects a range in the editor, and scrolls its line and column to the middle. Browsers do not
+/// scroll to a selection that a script sets.
+fn reveal_selection((start, end): (u32, u32), (line, column): (u32, u32)) -> Option<()> {
+    let editor: HtmlTextAreaElement = document().get_element_by_id(EDITOR_ID)?.unchecked_into();
+    editor.set_selection_range(start, end).ok()?;
+    editor.focus().ok()?;
+
+    let style = window().get_computed_style(&editor).ok()??;
+    let px = |name| -> Option<f64> {
+        let value = style.get_property_value(name).ok()?;
+        value.strip_suffix("px")?.parse().ok()
+    };
+    let x = f64::from(column) * px("font-size")? * CHARACTER_WIDTH;
+    let y = f64::from(line) * px("line-height")?;
+    editor.set_scroll_left(x as i32 - editor.client_width() / 2);
+    editor.set_scroll_top(y as i32 - editor.client_height() / 2);
+
+    let options = ScrollIntoViewOptions::new();
+    options.set_block(ScrollLogicalPosition::Nearest);
+    editor.scroll_into_view_with_scroll_into_view_options(&options);
+    Some(())
 }

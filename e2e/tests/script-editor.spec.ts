@@ -1,0 +1,52 @@
+import type { Page } from "@playwright/test";
+import { expectAccessible } from "../helpers/axe";
+import { button, editor, LAB, showTab, title } from "../helpers/lab";
+import { expect, open, test } from "../helpers/page";
+
+async function openEditor(page: Page) {
+  await open(page, LAB);
+  await showTab(page, "Script");
+}
+
+test("a click on an error scrolls to its numbered line @phone", async ({ page }) => {
+  await openEditor(page);
+  const comments = (count: number) => "# a note\n".repeat(count);
+  await editor(page).fill(`${comments(161)}at 0ms${" ".repeat(300)}kil 1\n${comments(200)}`);
+  await button(page, /^Line 162, column 307/).click();
+  await expect(editor(page)).toBeFocused();
+  await expect(editor(page)).toBeInViewport({ ratio: 0.9 });
+
+  // The character in the middle of the text area is on the line of the error, and near its column.
+  const { top, left, height, width } = await editor(page).evaluate((it) => ({ top: it.scrollTop, left: it.scrollLeft, height: it.clientHeight, width: it.clientWidth }));
+  expect(Math.round((top + height / 2) / 20)).toBe(162);
+  expect(left + width).toBeGreaterThan(310 * 7.8);
+  const numbers = page.locator(".script-numbers");
+  await expect(numbers).toHaveAttribute("data-numbers", /^1\n2\n[\d\n]*\n363$/);
+  await expect.poll(() => numbers.evaluate((it) => getComputedStyle(it, "::before").translate)).toBe(`0px -${Math.round(top)}px`);
+  await expectAccessible(page);
+
+  await page.keyboard.type("kill");
+  await expect(editor(page)).toHaveValue(/ kill 1\n/);
+});
+
+test("a pause in typing ends an undo step", async ({ page, clock }) => {
+  await openEditor(page);
+  await editor(page).fill("produce\n");
+  await page.keyboard.type("kill 1");
+  await clock.advance(1000);
+  await page.keyboard.type("\nstop 2");
+  await button(page, "Undo").click();
+  await expect(editor(page)).toHaveValue("produce\nkill 1");
+  await button(page, "Undo").click();
+  await expect(editor(page)).toHaveValue(/^title The leader crashes/);
+});
+
+test("a JSON scenario that is pasted into the editor opens", async ({ page, context }) => {
+  await context.grantPermissions(["clipboard-read", "clipboard-write"]);
+  await openEditor(page);
+  await page.evaluate((json) => navigator.clipboard.writeText(json), JSON.stringify({ title: "From JSON", steps: [{ do: "produce" }, { do: "kill", broker: 1 }] }, null, 2));
+  await editor(page).press("ControlOrMeta+v");
+  await expect(title(page)).toContainText("From JSON");
+  await expect(editor(page)).toHaveValue(/kill 1/);
+  await expect(editor(page)).toHaveAttribute("aria-invalid", "false");
+});
