@@ -86,10 +86,7 @@ impl Session {
 
             // View
             Command::ShowIdle(shown) => self.idle = shown,
-            Command::ShowMessages(shown) if shown != self.messages => {
-                self.messages = shown;
-                self.reset_playhead_unless_placed();
-            }
+            Command::ShowMessages(shown) => self.messages = shown,
             Command::Select(record) => {
                 self.selected = record.filter(|r| self.has_record(*r));
                 self.is_selection_chosen = true;
@@ -101,10 +98,7 @@ impl Session {
                 self.rebuild_clock();
             }
             Command::ExpandPause(range, expanded) => self.expand_pause(range, expanded),
-            Command::SetTimelineView(timeline_view) => {
-                self.timeline_view = Some(timeline_view);
-                self.reset_playhead_unless_placed();
-            }
+            Command::SetTimelineView(timeline_view) => self.timeline_view = Some(timeline_view),
             Command::ShowMatrix(shown) => {
                 self.matrix = shown.then(|| Matrix::new(&self.result.script));
             }
@@ -115,7 +109,7 @@ impl Session {
             }
 
             // The session is already in the requested state.
-            Command::CloseB | Command::ShowMessages(_) => {}
+            Command::CloseB => {}
         }
         self.end_live_play_if_over();
         self.grow_time_axis();
