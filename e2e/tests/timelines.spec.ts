@@ -78,7 +78,7 @@ test("a row explains itself, and only its controls edit the script @phone", asyn
 test("traffic opens in Charts, and a link keeps the choice of view", async ({ page }) => {
   await open(page, "?scenario=stalled-follower&b.acks=1&v=1");
   const [a, b] = [timelines(page).getByRole("slider").first(), timelines(page).getByRole("slider").last()];
-  await expect(a).toHaveAccessibleName(/Producer acks: waited up to [\d.]+\ss/);
+  await expect(a).toHaveAccessibleName(/Producer acks: stopped for [\d.]+\ss/);
   await expect(b).toHaveAccessibleName(/Producer acks: acked in 2\sms.*Consumer visibility: waited up to [\d.]+\ss/);
   await b.press("Home");
   await b.press("ArrowRight");

@@ -260,7 +260,7 @@ test("the example post says what its widgets show", async ({ page }) => {
   };
   await expect(cluster(await reach(1))).toContainText(/LEO 6.*LEO 4.*LEO 5/);
   const charts = await reach(2);
-  const longWaits = timelines(charts).getByText(/^waited up to 1\d\.\d\ss$/);
+  const longWaits = timelines(charts).getByText(/^(stopped for|waited up to) 1\d\.\d\ss$/);
   await expect(longWaits).toHaveCount(2);
   await toggle(charts, "acks", "1").check();
   await expect(longWaits).toHaveCount(1);

@@ -605,7 +605,7 @@ fn describe_delays(
         Some(text.fill(key, &[(slot::time, Arg::from(&time))]))
     };
     let batching = (wait.is_some() && of.is_wait_unbatched).then(|| say!(text, AnswerRealBatching));
-    let Some(period) = of.longest_outage else {
+    let Some(outage) = of.longest_ended_outage() else {
         let value = match describe_wait(messages.late) {
             Some(value) => value,
             None if answer.hit_limit => say!(text, AnswerNotStoppedYet),
@@ -614,12 +614,7 @@ fn describe_delays(
         return (value, batching.into_iter().collect());
     };
 
-    let kind = if of.is_idle {
-        DelayKind::Unavailable
-    } else {
-        DelayKind::Stopped { count: n }
-    };
-    let value = describe_delay(text, ClientDelay { kind, period });
+    let value = describe_delay(text, outage);
     let idle = of.is_idle.then(|| say!(text, AnswerNothingSentThen));
     let others = (of.is_idle && n > 1).then(|| say!(text, AnswerLongestOutage, n));
     let notes = [idle, others, describe_wait(messages.late_note), batching];

@@ -1,5 +1,4 @@
-//! Chooses the one duration that describes a client's trouble under traffic. Its tile and its
-//! chart both give it.
+//! Chooses the one duration that describes a client's trouble. Its tile and its chart both give it.
 
 pub(crate) mod pauses;
 #[cfg(test)]
@@ -7,7 +6,7 @@ mod tests;
 
 use highwater_core::kafka::ids::Millis;
 
-use crate::answer::Answer;
+use crate::answer::{Answer, Availability};
 use crate::facts::{Facts, LONG_WAIT, SHORTEST_STALL};
 use crate::interval::{FOREVER, Period};
 use crate::losses::Losses;
@@ -81,6 +80,19 @@ impl ClientDelay {
     }
 }
 
+impl Availability {
+    /// The longest outage as a tile's duration, unless it outlasts the run.
+    pub fn longest_ended_outage(self) -> Option<ClientDelay> {
+        let period = self.longest_outage.filter(|it| it.end.is_some())?;
+        let kind = if self.is_idle {
+            DelayKind::Unavailable
+        } else {
+            DelayKind::Stopped { count: self.count }
+        };
+        Some(ClientDelay { kind, period })
+    }
+}
+
 impl Answer {
     /// The duration in the tile of `service`. `None` without traffic, if nothing was delayed, or if
     /// the tile tells of trouble that outlasts the run.
@@ -89,6 +101,20 @@ impl Answer {
             return None;
         }
         ClientDelay::worst(self.durations(service).iter().copied())
+    }
+
+    /// The ended outage in the tile of `service`, in a run without traffic. `None` if the tile also
+    /// gives a record's longer wait.
+    pub fn sole_outage(&self, service: Service) -> Option<ClientDelay> {
+        let of = match service {
+            Service::Writes => self.writes,
+            Service::Reads => self.reads_since_send(),
+        };
+        if self.has_traffic || self.outlasts_run(service) || of.wait_longer_than_outage().is_some()
+        {
+            return None;
+        }
+        of.longest_ended_outage()
     }
 
     /// Whether the client is still without service, or a record still waits, when the run ends.

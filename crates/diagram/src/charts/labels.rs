@@ -30,7 +30,7 @@ pub enum Label {
     /// This many records still wait. During playback, one of them has waited a second.
     Waiting(u64),
     /// The duration in the client's tile. Under traffic, only a figure with a range of its own has
-    /// the next two instead.
+    /// the next two instead. Without traffic, it replaces `Waited` if the tile gives an outage.
     Delay(ClientDelay),
     /// The consumer got nothing new for longer than any record waited.
     NothingNew(Millis),
@@ -101,13 +101,14 @@ pub(super) fn labels(
     let all = lost.iter().chain(&kept);
     let waits = all.filter_map(|it| Some(it.counted()?.since(it.sent)));
     let longest = waits.clone().max();
+    let service = if is_ack {
+        Service::Writes
+    } else {
+        Service::Reads
+    };
+    let tile = timeline.delays.of(service).map(Label::Delay);
     if scope.repeats_tiles(source) {
-        let service = if is_ack {
-            Service::Writes
-        } else {
-            Service::Reads
-        };
-        labels.extend(timeline.delays.of(service).map(Label::Delay));
+        labels.extend(tile);
     } else {
         let pause = timeline.progress.read_pause;
         if let Some(pause) = pause.filter(|it| !is_ack && it.start <= to && it.end >= Some(from))
@@ -122,7 +123,10 @@ pub(super) fn labels(
             .map(|it| it.left.unwrap_or(timeline.end).since(it.sent))
             .max();
         let is_told = |wait: &Millis| *wait >= LONG_WAIT && widest < Some(wait.plus(LONG_WAIT));
-        labels.extend(longest.filter(is_told).map(Label::Waited));
+        // A record's wait during an outage would be a second, slightly different figure for it.
+        let outage = tile.filter(|_| scope.is_whole_run);
+        let wait = longest.filter(is_told);
+        labels.extend(wait.map(|wait| outage.unwrap_or(Label::Waited(wait))));
     }
 
     // With `acks=0`, the producer's line counts sends, which nobody waits for.

@@ -9,7 +9,7 @@ use super::strips::{Fact, Strip, Times, Tone};
 use super::waits::missing_latency_label;
 use super::{Charts, RunCharts};
 use crate::steps::labels::duration;
-use crate::timeline::{SendLatency, Timeline};
+use crate::timeline::{NoLatency, SendLatency, Timeline};
 use crate::view::Panel;
 
 /// The last send at or before a time.
@@ -58,9 +58,12 @@ fn describe_send(timeline: &Timeline, at: Millis, text: &Text) -> Vec<String> {
         send.ack.map_or_else(missing, |wait| {
             say!(text, ChartAckValue, wait = duration(wait))
         }),
-        send.readable.map_or_else(missing, |wait| {
-            say!(text, ChartReadValue, wait = duration(wait))
-        }),
+        match send.readable {
+            Ok(wait) => say!(text, ChartReadValue, wait = duration(wait)),
+            // After the send's own result, "still waiting" would contradict it.
+            Err(NoLatency::Pending) if send.ack != send.readable => say!(text, ChartNotReadable),
+            Err(why) => missing(why),
+        },
     ];
     values.dedup();
 

@@ -14,9 +14,11 @@ pub(crate) struct Delays {
 impl Delays {
     /// The durations of the finished run.
     pub(super) fn new(summary: &Summary) -> Delays {
+        let answer = &summary.answer;
+        let of = |service| answer.client_delay(service).or(answer.sole_outage(service));
         Delays {
-            writes: summary.answer.client_delay(Service::Writes),
-            reads: summary.answer.client_delay(Service::Reads),
+            writes: of(Service::Writes),
+            reads: of(Service::Reads),
             history: summary.delays.clone(),
         }
     }

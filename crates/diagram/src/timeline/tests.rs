@@ -358,7 +358,7 @@ fn charts_show_that_acks_1_spares_only_the_producer() {
         all.contains("Broker 3: holds the HW back for 10.7 s"),
         "{all}"
     );
-    assert!(all.contains("Producer acks: waited up to 10.7 s"), "{all}");
+    assert!(all.contains("Producer acks: stopped for 10.9 s"), "{all}");
     assert!(one.contains("Producer acks: acked in 2 ms"), "{one}");
     assert!(
         one.contains("Consumer visibility: waited up to 10.7 s"),

@@ -85,7 +85,17 @@ pub fn check_counts(case: &Case) -> Result<u64, String> {
         }
         let labels = charts.labels(0, panel);
         let has_traffic = views.run.scenario.has_traffic();
-        check_labels(counts, labels, &fates, panel, charts.range, has_traffic).map_err(differs)?;
+        let outage = views.summary.answer.sole_outage(service_of(panel));
+        check_labels(
+            counts,
+            labels,
+            &fates,
+            panel,
+            charts.range,
+            has_traffic,
+            outage,
+        )
+        .map_err(differs)?;
         if has_traffic {
             let tile = views.summary.answer.client_delay(service_of(panel));
             check_duration(labels, tile).map_err(differs)?;
@@ -232,6 +242,7 @@ fn check_labels(
     panel: Panel,
     (from, to): (Millis, Millis),
     has_traffic: bool,
+    tile_outage: Option<ClientDelay>,
 ) -> Result<(), String> {
     let lost = count(fates, |it| it.is_lost);
     let waits = fates
@@ -252,7 +263,7 @@ fn check_labels(
         .clone()
         .max()
         .filter(|it| *it >= LONG_WAIT)
-        .map(Label::Waited);
+        .map(|wait| tile_outage.map_or(Label::Waited(wait), Label::Delay));
     // A record that is never counted may have waited longer.
     if !has_traffic && fates.iter().all(|it| it.counted.is_some() || it.is_lost) {
         required.extend(waited);
@@ -269,7 +280,7 @@ fn check_labels(
         Label::NeverReadable(n) => n <= count(fates, |it| it.counted.is_none() && !it.is_lost),
         // These repeat values of the verdict and the answer, which have their own checks.
         Label::Problem(..) | Label::NothingNew(_) | Label::Initial(..) => true,
-        Label::Delay(_) => has_traffic,
+        Label::Delay(_) => has_traffic || waited == Some(*label),
     };
 
     let has_failed = labels
