@@ -1,5 +1,5 @@
 //! The Charts view: the records acked so far, what the HW and each broker do, and the records
-//! readable so far, over linear time. A run with few sends has a labelled bar for each instead.
+//! readable so far, over time. A run with few sends has a labelled bar for each instead.
 //!
 //! [`Counts`] and [`Strip`] are the model. The page and export both show its drawing
 //! ([`Charts::svg`]), which `style/charts.css` styles.
@@ -9,8 +9,10 @@ mod chart;
 mod counts;
 mod draw;
 mod drawing;
+mod fold;
 mod incidents;
 mod initial;
+mod lab;
 mod labels;
 mod lags;
 mod lanes;
@@ -37,6 +39,7 @@ use chart::{Chart, MAX_SENDS_DRAWN_AS_BARS};
 use counts::Passages;
 pub use counts::{Counts, Level, Loss};
 pub use drawing::{ChartDrawing, Plot};
+use fold::Fold;
 pub use incidents::IncidentKind;
 use incidents::{LabelledBar, incident_bars};
 pub use labels::Label;
@@ -62,6 +65,9 @@ pub struct Charts {
     is_cropped: bool,
     /// See [`Charts::hold_axes`].
     held_axes: Option<Axes>,
+    /// See [`Charts::in_lab`].
+    is_in_lab: bool,
+    fold: Option<Fold>,
     words: Words,
     /// Run A, then run B if there is one. Lanes may append further sides that only fix the layout.
     sides: Vec<RunCharts>,
@@ -74,6 +80,8 @@ struct Words {
     lost: String,
     /// The names of the line and the area in the lanes: in full, then in fewer words.
     keys: [[String; 2]; 3],
+    /// The scale of the lanes, with `{n}` for the number, which [`Charts::hold_axes`] can change.
+    lane_height: String,
     /// Each abbreviation in the strips, and its explanation for their legend.
     terms: [(&'static str, String); 2],
 }
@@ -91,6 +99,7 @@ impl Words {
                     say!(text, ChartKeyNotCopiedShort),
                 ],
             ],
+            lane_height: say!(text, ChartLaneHeight, n = "{n}"),
             terms: [
                 ("ISR", say!(text, StoryKeyIsr)),
                 ("ELR", say!(text, StoryKeyElr)),
@@ -250,6 +259,8 @@ impl Charts {
             has_scale: true,
             is_cropped: cropped.is_some(),
             held_axes: None,
+            is_in_lab: false,
+            fold: None,
             words: Words::new(text),
             sides: sources.iter().zip(&passages).map(side).collect(),
         }
@@ -331,26 +342,11 @@ impl Charts {
         }
     }
 
-    /// The position of `at` on the time axis, from 0 (start) to 1 (end). A time outside the axis is
-    /// clamped.
-    pub fn fraction(&self, at: Millis) -> f64 {
-        let (from, to) = self.range;
-        at.min(to).since(from).0 as f64 / to.since(from).0 as f64
-    }
-
     /// The position of a line that marks `at`, or `None` if that is beyond the time axis. A lesson's
     /// lanes keep it at their edge, because they count from their own start.
     pub fn mark_at(&self, at: Millis) -> Option<f64> {
         let (from, to) = self.range;
         (self.form.is_lanes() || (from..=to).contains(&at)).then(|| self.fraction(at))
-    }
-
-    /// The inverse of [`Charts::fraction`].
-    pub fn time(&self, fraction: f64) -> Millis {
-        let (from, to) = self.range;
-        from.plus(Millis(
-            (fraction.clamp(0.0, 1.0) * to.since(from).0 as f64).round() as u64,
-        ))
     }
 }
 

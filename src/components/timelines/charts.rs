@@ -3,10 +3,10 @@
 
 pub mod boxed;
 pub mod input;
+mod slider;
 
 use std::sync::Arc;
 
-use highwater_core::kafka::ids::Millis;
 use highwater_diagram::charts::{ChartDrawing, ChartSize, Charts, PlotSize};
 use highwater_diagram::view::{Panel, TimelineOptions};
 use highwater_i18n::{Text, say};
@@ -16,6 +16,7 @@ use leptos::prelude::*;
 use web_sys::Element;
 
 use self::input::{ChartInput, Pointer};
+use self::slider::{ChartSlider, use_values};
 use super::RunTimelines;
 use super::run_choice::RunChoice;
 use crate::browser::fit::{fit, spare_height};
@@ -32,6 +33,7 @@ fn use_charts(
     timelines: RunTimelines,
     options: Memo<TimelineOptions>,
     holds_axes: Signal<bool>,
+    is_in_lab: bool,
 ) -> (RunTimelines, Memo<Arc<Charts>>) {
     let lab = use_lab();
     let text = use_text();
@@ -52,6 +54,9 @@ fn use_charts(
             None => views::charts_from_timelines,
         };
         let mut charts = lab.peek(|session| build(text, session, &timelines, &options));
+        if is_in_lab {
+            charts = lab.peek(|session| views::lab_charts(text, session, &timelines, charts));
+        }
         if holds_axes.get() {
             lab.peek(|session| lab.axes.write_value().apply(session, &mut charts));
         }
@@ -69,7 +74,7 @@ pub fn ChartsView(
 ) -> impl IntoView {
     let lab = use_lab();
     let text = use_text();
-    let (timelines, charts) = use_charts(timelines, options, lab.is_live.into());
+    let (timelines, charts) = use_charts(timelines, options, lab.is_live.into(), false);
     let live_layout = Memo::new(move |_| charts.read().live_layout());
     let run_count = Memo::new(move |_| 1 + usize::from(lab.run_b.read().is_some()));
 
@@ -184,56 +189,8 @@ pub fn RunCharts(
         pointer,
         is_still,
     };
-    let playhead = move || lab.playhead.get().at;
-    // Values that change ten times a second can be neither read nor listened to.
-    let is_running = Memo::new(move |_| lab.is_live.get() && lab.playing.get());
-    let values = Memo::new(move |_| match pointer.get() {
-        Some(pointer) => input.values_at(pointer, text),
-        None if is_running.get() => String::new(),
-        None => input.values_at(
-            Pointer {
-                at: playhead(),
-                panel: None,
-            },
-            text,
-        ),
-    });
-    let playhead_fraction = Memo::new(move |_| {
-        let is_shown = measured_width.get() != 0 && !is_still.get();
-        charts.read().mark_at(playhead()).filter(|_| is_shown)
-    });
-
-    // The handle shows the playhead's time on the bottom axis, whose labels make room for it.
-    let time = Memo::new(move |_| charts.read().time_label(playhead()));
-    let handle = Memo::new(move |_| {
-        drawing
-            .read()
-            .handle_at(playhead_fraction.get()?, &time.read())
-    });
-    let handle_style = move || {
-        let x = handle.get().unwrap_or_default();
-        let top = drawing.read().bottom_axis();
-        format!("top:{top}px;translate:{}px;width:{}px", x.start, x.len())
-    };
-    let upper_labels = Memo::new(move |_| drawing.read().upper_labels());
-    let bottom_labels = Memo::new(move |_| {
-        let handle = handle.get();
-        drawing.read().bottom_labels_beside(handle.as_ref())
-    });
-
-    let label = move || accessible_label(text, &charts.get(), side, is_running.get());
-    let spoken_time = move || {
-        let time = move || {
-            let (from, to) = charts.read().range;
-            playhead().clamp(from, to)
-        };
-        if is_running.get() {
-            untrack(time)
-        } else {
-            time()
-        }
-    };
-    let if_slider = move |value: Millis| (!is_still.get()).then_some(value.0);
+    let values = use_values(input);
+    let is_measured = Signal::derive(move || measured_width.get() != 0);
 
     view! {
         <div class="tl-chart">
@@ -246,38 +203,7 @@ pub fn RunCharts(
                     {say!(text, ChartFolded)}
                 </button>
             </div>
-            <div
-                class="tl-plot"
-                node_ref=node
-                role=move || if is_still.get() { "img" } else { "slider" }
-                tabindex=move || (!is_still.get()).then_some("0")
-                aria-label=label
-                aria-valuemin=move || if_slider(charts.read().range.0)
-                aria-valuemax=move || if_slider(charts.read().range.1)
-                aria-valuenow=move || if_slider(spoken_time())
-                aria-valuetext=move || (!is_still.get() && !is_running.get()).then(|| values.get())
-                on:pointerdown=move |event| input.capture_pointer(&event)
-                on:pointermove=move |event| input.handle_pointer_move(&event)
-                on:pointerleave=move |_| input.point_at(None)
-                on:blur=move |_| input.highlight_send_at(None)
-                on:click=move |event| input.handle_click(&event)
-                on:keydown=move |event| input.handle_key(&event)
-            >
-                <svg
-                    aria-hidden="true"
-                    width=width
-                    viewBox=move || format!("0 0 {} {}", width(), drawing.read().height)
-                >
-                    <g inner_html=move || drawing.read().shapes() />
-                    <g inner_html=move || upper_labels.get() />
-                    <g inner_html=move || bottom_labels.get() />
-                </svg>
-                <VerticalLines class="tl-pointer" fraction=input.marked_fraction() drawing />
-                <VerticalLines class="tl-playhead" fraction=playhead_fraction drawing />
-                <Show when=move || handle.read().is_some()>
-                    <span class="tl-handle" aria-hidden="true" style=handle_style>{time}</span>
-                </Show>
-            </div>
+            <ChartSlider input values is_measured />
         </div>
     }
 }

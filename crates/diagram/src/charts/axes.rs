@@ -17,6 +17,8 @@ const SHORT_LIVE_AXES: [u64; 4] = [30_000, 60_000, 120_000, 180_000];
 const LONG_LIVE_AXIS: u64 = 300_000;
 /// A lane is at least this many records high, so that a normal lag of one record looks small.
 const MIN_LAG_AXIS: u64 = 20;
+/// The same if each send has a bar, and that lag is what there is to see.
+const MIN_LAG_AXIS_OF_FEW_SENDS: u64 = 4;
 
 /// The shortest time axis of live play that is at least `length` long.
 pub fn live_axis_length(length: Millis) -> Millis {
@@ -146,7 +148,9 @@ impl Charts {
         let peak = charts.map(|chart| chart.counts.peak(self.range)).max();
         let records = peak.unwrap_or(0).saturating_sub(self.first_count());
         let strips = self.sides.iter().flat_map(|side| &side.strips);
-        let lag = strips.map(|it| it.peak_lag(self.range)).max().unwrap_or(0);
+        let scale = Millis(self.scale_length() as u64);
+        let lags = strips.map(|it| it.peak_lag(self.range, scale));
+        let lag = lags.max().unwrap_or(0);
 
         // The run's own peaks would make the axes of live play change in every frame.
         let (records, lag) = if self.form.is_live() {
@@ -159,6 +163,8 @@ impl Charts {
             // The sends at both ends of the axis are one more than it has room for.
             let needed = records.saturating_sub(batch);
             (doubled(expected, needed), doubled(MIN_LAG_AXIS, lag))
+        } else if self.shows_each_send() {
+            (rounded_up(records), lag.max(MIN_LAG_AXIS_OF_FEW_SENDS))
         } else {
             (rounded_up(records), lag.max(MIN_LAG_AXIS))
         };

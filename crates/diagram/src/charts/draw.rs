@@ -13,6 +13,7 @@ mod strip_words;
 mod strips;
 mod strips_above;
 mod text;
+mod time_axis;
 mod upcoming;
 
 use std::fmt::Write;
@@ -34,10 +35,8 @@ const LINE_HEIGHT: i32 = 16;
 const ROW_HEIGHT: i32 = LINE_HEIGHT + 5;
 /// The height of a time axis with its ticks and their labels.
 const TIME_AXIS_HEIGHT: i32 = 22;
-/// The least width of a chart for each interval between ticks of its time axis: if it has the
-/// drawing's whole width, and if it has a column of it.
-const WIDTH_PER_TIME_TICK: i32 = 70;
-const COLUMN_WIDTH_PER_TIME_TICK: i32 = 46;
+/// From this height on, the lab's charts explain their abbreviations.
+const LEGEND_FROM_HEIGHT: u32 = 240;
 const WIDTHS: std::ops::RangeInclusive<u32> = 140..=10_000;
 
 struct ChartWriter<'a> {
@@ -52,6 +51,8 @@ struct ChartWriter<'a> {
     column: Range<i32>,
     /// The x at which its time axis begins, and the x at which it ends.
     axis: Range<i32>,
+    /// Whether the clients' plots have a bar for each send, instead of counts.
+    has_send_bars: bool,
     drawing: ChartDrawing,
 }
 
@@ -86,32 +87,21 @@ impl Charts {
         writer.finish(bottom)
     }
 
-    /// Draws the charts as plots that fill `height`, without a legend or anything above them. They
-    /// are taller only if they cannot be that low.
+    /// Draws the charts as plots that fill `height`, without anything above them. They are taller
+    /// only if they cannot be that low. Only the lab's have a legend, if they are tall enough.
     pub fn svg_within(&self, side: usize, width: u32, height: u32) -> ChartDrawing {
-        let Some(mut writer) = ChartWriter::new(self, side, width, PlotSize::Tight.into()) else {
+        let plots = if self.is_in_lab && height >= LEGEND_FROM_HEIGHT {
+            PlotSize::Compact
+        } else {
+            PlotSize::Tight
+        };
+        let Some(mut writer) = ChartWriter::new(self, side, width, plots.into()) else {
             return ChartDrawing::default();
         };
         writer.axis.start = writer.left_margin(self.chart(side, Panel::Lag).is_some(), true);
-        let bottom = writer.draw_plots(0, Height::Given(height.min(*WIDTHS.end()) as i32));
+        let room = height.min(*WIDTHS.end()) as i32 - writer.most_terms_height();
+        let bottom = writer.draw_plots(0, Height::Given(room));
         writer.finish(bottom)
-    }
-}
-
-/// The smallest of 1, 2, 5, 10, 20 … that divides `range` into at most `count` parts.
-fn tick_step(range: u64, count: u64) -> u64 {
-    let mut steps = (0..19).flat_map(|power| [1, 2, 5].map(|digit| digit * 10_u64.pow(power)));
-    steps
-        .find(|step| range.div_ceil(*step) <= count)
-        .unwrap_or(range)
-}
-
-fn time_tick(ms: u64) -> String {
-    match (ms / 1000, ms % 1000) {
-        (0, 0) => "0".to_owned(),
-        (0, _) => format!("{ms} ms"),
-        (seconds, 0) => format!("{seconds} s"),
-        (seconds, rest) => format!("{seconds}.{} s", format!("{rest:03}").trim_end_matches('0')),
     }
 }
 
@@ -142,6 +132,7 @@ impl<'a> ChartWriter<'a> {
             axes: charts.axes(),
             column: 0..width as i32,
             axis: MARGIN..width as i32 - MARGIN,
+            has_send_bars: false,
             drawing: ChartDrawing {
                 width,
                 ..ChartDrawing::default()
@@ -200,40 +191,5 @@ impl<'a> ChartWriter<'a> {
             x: self.axis.clone(),
             y,
         });
-    }
-
-    /// Draws a time axis at `y`, and returns its bottom edge.
-    fn draw_time_axis(&mut self, y: i32, has_labels: bool) -> i32 {
-        let (from, to) = self.charts.range;
-        let origin = self.charts.origin();
-        let intervals = if length(&self.column) < self.width {
-            length(&self.column) / COLUMN_WIDTH_PER_TIME_TICK
-        } else {
-            self.width / WIDTH_PER_TIME_TICK
-        };
-        let step = tick_step(to.since(from).0, intervals.max(1).unsigned_abs().into());
-        let mut path = format!("M{} {y}H{}", self.axis.start, self.axis.end);
-
-        if self.charts.has_scale {
-            let ticks = from.since(origin).0.div_ceil(step)..=to.since(origin).0 / step;
-            for ms in ticks.map(|index| index * step) {
-                let x = self.x(origin.plus(Millis(ms)));
-                let _ = write!(path, "M{x} {y}v4");
-                if has_labels {
-                    self.write_time(x, y + LINE_HEIGHT + 1, &time_tick(ms));
-                }
-            }
-        }
-        self.write_path("chart-axis", "", &path);
-        y + TIME_AXIS_HEIGHT - i32::from(!has_labels) * LINE_HEIGHT
-    }
-
-    /// Writes the label of a tick inside the drawing, unless it would touch the one before it.
-    fn write_time(&mut self, x: i32, y: i32, label: &str) {
-        let half = TextKind::Time.width(label) / 2 + 1;
-        let x = x.min(self.width - half).max(half);
-        if self.is_free(&(x - half..x + half), &TextKind::Time.rows(y)) {
-            self.write_text(TextKind::Time, x, y, label);
-        }
     }
 }

@@ -77,6 +77,8 @@ impl Lanes {
             has_scale: true,
             is_cropped: false,
             held_axes: None,
+            is_in_lab: false,
+            fold: None,
             words: Words::new(text),
             sides: sources.iter().map(side).collect(),
         }

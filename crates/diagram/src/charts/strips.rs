@@ -73,8 +73,10 @@ pub(super) enum Fill {
     InSync,
     /// Amber: the HW stands still for a reason, or this follower is that reason.
     Blocked,
-    /// Grey: the broker delays nobody, although it is down, stalled or out of sync.
-    Absent,
+    /// An outline: the broker runs and delays nobody, although it is stalled or out of sync.
+    Apart,
+    /// Grey: the broker is down, and delays nobody.
+    Down,
 }
 
 impl Fill {
@@ -91,7 +93,8 @@ impl Fill {
             Fill::TroubledLeader => "chart-troubled-leader",
             Fill::InSync => "chart-in-sync",
             Fill::Blocked => "chart-blocked",
-            Fill::Absent => "chart-absent",
+            Fill::Apart => "chart-apart",
+            Fill::Down => "chart-down",
         }
     }
 }
@@ -137,10 +140,11 @@ impl Segment {
 }
 
 impl Strip {
-    /// The highest value that either lag keeps for long enough to be seen on the time axis `shown`.
-    pub(super) fn peak_lag(&self, shown: Times) -> u64 {
+    /// The highest value that either lag keeps for long enough to be seen on the time axis `shown`,
+    /// whose whole length stands for `scale`.
+    pub(super) fn peak_lag(&self, shown: Times, scale: Millis) -> u64 {
         let periods = intersection(&self.following, &[shown]);
-        let visible = Millis(shown.1.since(shown.0).0 / AXIS_PIXELS);
+        let visible = Millis(scale.0 / AXIS_PIXELS);
         let Lags { hw, leo } = &self.lags;
         hw.peak(&periods, visible).max(leo.peak(&periods, visible))
     }

@@ -1,4 +1,5 @@
 mod incidents;
+mod lab;
 mod lanes;
 mod layout;
 mod live;

@@ -3,6 +3,7 @@
 
 mod axes_and_flips;
 mod buttons;
+mod charts;
 mod clock;
 mod cluster;
 mod cluster_live;

@@ -143,6 +143,17 @@ pub fn live_charts(
     Charts::live(&sources, options, end, text).with_upcoming_steps(&sources, text)
 }
 
+/// Adapts `charts`, which were built from `timelines`, to the lab's panel.
+pub fn lab_charts(
+    text: &Text,
+    session: &Session,
+    timelines: &[Timeline],
+    charts: Charts,
+) -> Charts {
+    let scenes = session.runs().flat_map(|result| result.scenes.all());
+    charts.in_lab(&sources(text, session, timelines), scenes, text)
+}
+
 /// Adapts `parts` to the space in a figure's cluster view. An A/B comparison, for example, has no
 /// room for the tree layout.
 pub fn cluster_parts(session: &Session, mut parts: Parts) -> Parts {

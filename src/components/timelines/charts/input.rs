@@ -28,7 +28,7 @@ pub struct Pointer {
     pub panel: Option<Panel>,
 }
 
-/// The state of a [`RunCharts`](super::RunCharts) that its event handlers share.
+/// The state of one run's charts that their event handlers share.
 #[derive(Clone, Copy)]
 pub struct ChartInput {
     pub lab: Lab,
@@ -70,7 +70,8 @@ impl ChartInput {
         }
     }
 
-    /// Moves the playhead to the adjacent send or edge of a bar, or to either end of the charts.
+    /// Moves the playhead to the adjacent send or edge of a bar or fold, or to either end of the
+    /// charts.
     pub fn handle_key(self, event: &KeyboardEvent) {
         if event.alt_key() || event.ctrl_key() || event.meta_key() {
             return;
@@ -82,12 +83,14 @@ impl ChartInput {
             // The time axis grows with the playhead, so the keys may go beyond it.
             to = self.lab.peek(Session::live_end);
         }
+        let fold = self.charts.read().fold();
         let stops = timelines
             .get(self.side)
             .into_iter()
             .flat_map(|timeline| &timeline.sends)
             .map(|send| send.at)
             .chain(self.charts.read().bar_edges())
+            .chain(fold.into_iter().flat_map(|(from, to)| [from, to]))
             .chain(self.charts.read().present().map(|now| now.plus(LIVE_STEP)))
             .filter(|at| (from..=to).contains(at));
 

@@ -5,11 +5,12 @@
 use std::fmt::Write;
 use std::ops::Range;
 
-use super::{ChartWriter, LINE_HEIGHT, ROW_HEIGHT, TextKind, rectangles_path};
-use crate::charts::PlotSize;
+use super::{ChartWriter, LINE_HEIGHT, ROW_HEIGHT, TextKind, length, rectangles_path};
 use crate::charts::chart::Chart;
 use crate::charts::incidents::{INSTANT_CLASS, LabelledBar};
 use crate::charts::legend::Sample;
+use crate::charts::{PlotSize, RunCharts};
+use crate::view::Panel;
 
 /// The height of a chart's row at [`PlotSize::Tight`].
 const TIGHT_ROW_HEIGHT: i32 = 17;
@@ -23,6 +24,12 @@ const MIN_BAR_WIDTH: i32 = 4;
 const TIP_WIDTH: i32 = 6;
 /// The distance between a label and the edge of its bar.
 const LABEL_GAP: i32 = 6;
+
+/// The periods that a client's plot names below its bars: its outages, and the producer's duplicates.
+fn notes<'a>(run: &'a RunCharts, chart: &'a Chart) -> impl Iterator<Item = &'a LabelledBar> {
+    let incidents = (chart.panel == Panel::Acks).then_some(&run.incidents);
+    chart.bands.iter().chain(incidents.into_iter().flatten())
+}
 
 impl ChartWriter<'_> {
     /// Draws the incidents below `top` and returns their bottom edge, which compared runs share.
@@ -122,6 +129,43 @@ impl ChartWriter<'_> {
         bottom
     }
 
+    /// Whether the clients' plots of every run have room for [`ChartWriter::draw_send_bars`].
+    pub(super) fn fits_send_bars(&self, width: i32, height: i32) -> bool {
+        let fits = |run: &RunCharts, chart: &Chart| {
+            let bars: Vec<_> = chart.rows.iter().chain(notes(run, chart)).collect();
+            let is_narrow = |bar: &&LabelledBar| TextKind::Plain.width(&bar.label) <= width;
+            bars.len() as i32 * TIGHT_ROW_HEIGHT + 4 <= height && bars.iter().all(is_narrow)
+        };
+        let mut runs = self.charts.sides.iter();
+        self.charts.shows_each_send()
+            && runs.all(|run| {
+                let mut clients = run.charts.iter().filter(|it| it.panel != Panel::Lag);
+                clients.all(|chart| fits(run, chart))
+            })
+    }
+
+    /// Fills a client's plot with a bar for each send, and writes its [`notes`] at the foot.
+    pub(super) fn draw_send_bars(&mut self, chart: &Chart, y: Range<i32>) {
+        self.register_and_shade_plot(chart, &chart.bands, y.clone());
+        let notes: Vec<_> = notes(self.run, chart).collect();
+        let notes_height = notes.len() as i32 * TIGHT_ROW_HEIGHT;
+
+        let room = length(&y) - notes_height - 4;
+        let pitch = (room / chart.rows.len().max(1) as i32).min(ROW_HEIGHT + ROW_GAP);
+        for (index, row) in (0..).zip(&chart.rows) {
+            let height = pitch.min(ROW_HEIGHT) - ROW_GAP;
+            self.draw_row(row, y.start + 4 + index * pitch, height);
+        }
+
+        for (index, note) in (0..).zip(notes) {
+            let kind = TextKind::Label(note.class);
+            let start = note.intervals.first().map_or(0, |(from, _)| self.x(*from));
+            let x = (start + ROW_GAP).min(self.column.end - kind.width(&note.label));
+            let baseline = y.end - notes_height + index * TIGHT_ROW_HEIGHT + 11;
+            self.write_text(kind, x.max(self.column.start), baseline, &note.label);
+        }
+    }
+
     /// Draws a bar with its label inside or beside it or, without room there, a thin bar under its
     /// label.
     fn draw_row(&mut self, row: &LabelledBar, top: i32, height: i32) {
@@ -142,7 +186,8 @@ impl ChartWriter<'_> {
 
         let Some(x) = self.place_label(&pieces, &labelled, width) else {
             self.draw_thin_bar(row, top + height - THIN_BAR + 1);
-            let x = labelled.start.min(self.width - width).max(0);
+            let Range { start, end } = self.column;
+            let x = labelled.start.min(end - width).max(start);
             return self.write_text(TextKind::Row, x, top + height - 7, &row.label);
         };
 
@@ -190,7 +235,7 @@ impl ChartWriter<'_> {
 
         after.chain(before).find(|&x| {
             let touches = |piece: &Range<i32>| piece.start <= x + width && x <= piece.end;
-            0 <= x && x + width <= self.width && !pieces.iter().any(touches)
+            self.column.start <= x && x + width <= self.column.end && !pieces.iter().any(touches)
         })
     }
 }

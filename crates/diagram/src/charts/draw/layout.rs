@@ -1,6 +1,7 @@
 //! Arranges the plots: side by side, or stacked on one time axis.
 
 use std::ops::Range;
+use std::slice;
 
 use super::strips::{MIN_STRIP_HEIGHT, STRIP_GAP};
 use super::{ChartWriter, LINE_HEIGHT, MARGIN, TIME_AXIS_HEIGHT, TextKind, length};
@@ -13,6 +14,9 @@ use crate::view::Panel;
 const SIDE_BY_SIDE_WIDTH: i32 = 640;
 /// The same for a given height in which they cannot be stacked.
 const LOW_SIDE_BY_SIDE_WIDTH: i32 = 480;
+/// The lab's charts are stacked if they are narrower and no lower than this, as its style sheet
+/// makes them in a narrow window.
+const LAB_STACKED_BOX: (i32, i32) = (1_000, 380);
 const COLUMN_GAP: i32 = 8;
 /// The height of a heading of one line, with the room below it.
 const HEADING_HEIGHT: i32 = 20;
@@ -40,8 +44,13 @@ struct PlotHeights {
 impl ChartWriter<'_> {
     /// Draws every chart as a plot below `top`, and returns the drawing's bottom edge.
     pub(super) fn draw_plots(&mut self, top: i32, height: Height) -> i32 {
-        let is_alone = self.charts.sides.len() == 1 && !self.charts.form.is_lanes();
+        // The lab gives each compared run the whole width.
+        let is_in_lab = self.charts.is_in_lab;
+        let is_alone = is_in_lab || (self.charts.sides.len() == 1 && !self.charts.form.is_lanes());
         let is_wide = match height {
+            Height::Given(height) if is_in_lab && height >= LAB_STACKED_BOX.1 => {
+                self.width >= LAB_STACKED_BOX.0
+            }
             Height::Given(height) if height < self.least_stacked_height() => {
                 self.width >= LOW_SIDE_BY_SIDE_WIDTH
             }
@@ -116,6 +125,8 @@ impl ChartWriter<'_> {
         let charts = &self.run.charts;
         let weight = |chart: &Chart| if chart.panel == Panel::Lag { 8 } else { 5 };
         let total: i32 = charts.iter().map(weight).sum();
+        let narrowest = (self.width + COLUMN_GAP) * 5 / total.max(1) - COLUMN_GAP;
+        self.has_send_bars = self.fits_send_bars(narrowest, length(&y));
         let mut reached = 0;
         for chart in charts {
             let edge = |weights: i32| (self.width + COLUMN_GAP) * weights / total;
@@ -125,7 +136,7 @@ impl ChartWriter<'_> {
             let left = self.column.start + self.left_margin(is_lag, !is_lag);
             self.axis = left..self.column.end - MARGIN;
 
-            self.draw_plot_heading(chart, "", 0, has_subtitle_line);
+            self.draw_plot_heading(chart, self.title_prefix(height), 0, has_subtitle_line);
             self.draw_plot(chart, y.clone());
             self.draw_time_axis(y.end, true);
         }
@@ -156,11 +167,8 @@ impl ChartWriter<'_> {
             top += (room - self.stacked_room(plot)).max(0);
         }
 
-        // Without the runs' names above them, the titles tell A from B.
-        let prefix = match (height, self.charts.sides.len()) {
-            (Height::Given(_), 2) => ["A ", "B "][self.side],
-            _ => "",
-        };
+        let prefix = self.title_prefix(height);
+        self.has_send_bars = self.fits_send_bars(self.width, plot);
         let charts = &self.run.charts;
         for (index, chart) in charts.iter().enumerate() {
             self.draw_plot_heading(chart, prefix, top, false);
@@ -173,6 +181,14 @@ impl ChartWriter<'_> {
             top = if is_last { bottom } else { y.end + STACK_GAP };
         }
         top
+    }
+
+    /// Without the runs' names above them, the titles tell A from B.
+    fn title_prefix(&self, height: Height) -> &'static str {
+        match (height, self.charts.sides.len()) {
+            (Height::Given(_), 2) => ["A ", "B "][self.side],
+            _ => "",
+        }
     }
 
     fn stacked_heights(&self) -> PlotHeights {
@@ -232,14 +248,23 @@ impl ChartWriter<'_> {
             (left + title.width + 5, top + 12)
         };
         let kind = TextKind::Word("chart-subtitle");
+        let subtitles = if self.has_send_bars {
+            slice::from_ref(&chart.row_unit)
+        } else {
+            &chart.subtitles
+        };
         if chart.panel == Panel::Lag {
             self.draw_lag_key(x..right, y);
-        } else if let Some(subtitle) = kind.fit(&chart.subtitles, right - x) {
+        } else if let Some(subtitle) = kind.fit(subtitles, right - x) {
             self.write_fitted(kind, x, y, subtitle);
         }
     }
 
     fn draw_plot(&mut self, chart: &Chart, y: Range<i32>) {
+        if self.has_send_bars && chart.panel != Panel::Lag {
+            return self.draw_send_bars(chart, y);
+        }
+
         self.register_and_shade_plot(chart, &chart.shaded, y.clone());
         if chart.panel == Panel::Lag {
             self.draw_lag_plot(y);

@@ -58,23 +58,32 @@ impl ChartWriter<'_> {
         if self.size.plots >= PlotSize::Tight {
             return top;
         }
-        let entries = |is_wanted: &dyn Fn(&str) -> bool| -> Vec<LegendEntry> {
-            let terms = self.charts.words.terms.iter();
-            let wanted = terms.filter(|(term, _)| is_wanted(term));
-            let entries = wanted.map(|(_, explanation)| Sample::None.named(explanation));
-            entries.filter(|it| entry_width(it) <= self.width).collect()
-        };
-        let used = entries(&|term| self.drawing.markup.contains(term));
+        let used = self.terms(&|term| self.drawing.markup.contains(term));
 
         // Frames of live play share their layout, and so do compared runs.
         let is_fixed = self.charts.form.is_live() || self.charts.sides.len() > 1;
         let lines = if is_fixed {
-            self.legend_lines(&entries(&|_| true), 0)
+            self.legend_lines(&self.terms(&|_| true), 0)
         } else {
             self.legend_lines(&used, 0)
         };
         self.draw_legend(&used, 0, top);
         top + lines * LINE_HEIGHT + i32::from(lines > 0) * 2
+    }
+
+    /// The height that the explanations of all abbreviations add below the plots.
+    pub(super) fn most_terms_height(&self) -> i32 {
+        if self.size.plots >= PlotSize::Tight {
+            return 0;
+        }
+        self.legend_lines(&self.terms(&|_| true), 0) * LINE_HEIGHT + 4
+    }
+
+    fn terms(&self, is_wanted: &dyn Fn(&str) -> bool) -> Vec<LegendEntry> {
+        let terms = self.charts.words.terms.iter();
+        let wanted = terms.filter(|(term, _)| is_wanted(term));
+        let entries = wanted.map(|(_, explanation)| Sample::None.named(explanation));
+        entries.filter(|it| entry_width(it) <= self.width).collect()
     }
 
     fn legend_lines(&self, entries: &[LegendEntry], indent: i32) -> i32 {
@@ -102,20 +111,28 @@ impl ChartWriter<'_> {
     }
 
     /// Draws the longest key of the lanes' line and area that fits in `x`, on the baseline `y`.
+    /// The lanes' scale follows it, unless that would leave no room for a key.
     pub(super) fn draw_lag_key(&mut self, x: Range<i32>, y: i32) {
         const SWATCH: i32 = 12;
         const ENTRY_INDENT: i32 = SWATCH + 3;
         const ENTRY_GAP: i32 = 8;
         let kind = TextKind::Word("chart-subtitle");
         let room = length(&x) - 2 * ENTRY_INDENT - ENTRY_GAP;
-        let key = self.charts.words.keys.iter().find_map(|[line, area]| {
-            // Both names are narrowed alike.
-            let [own, other] = [line, area].map(|name| kind.width(name));
-            let share = room * own / (own + other);
-            let line = kind.fit(slice::from_ref(line), share)?;
-            Some((line, kind.fit(slice::from_ref(area), room - share)?))
-        });
-        let Some((line, area)) = key else { return };
+        let words = &self.charts.words;
+        let key_within = |room: i32| {
+            words.keys.iter().find_map(|[line, area]| {
+                // Both names are narrowed alike.
+                let [own, other] = [line, area].map(|name| kind.width(name));
+                let share = room * own / (own + other);
+                let line = kind.fit(slice::from_ref(line), share)?;
+                Some((line, kind.fit(slice::from_ref(area), room - share)?))
+            })
+        };
+        let scale = words.lane_height.replace("{n}", &self.axes.lag.to_string());
+        let beside_scale = key_within(room - kind.width(&scale) - 2 * ENTRY_GAP);
+        let Some((line, area)) = beside_scale.or_else(|| key_within(room)) else {
+            return;
+        };
 
         let left = x.start;
         self.write_path("chart-lag-line", "", &format!("M{left} {}h{SWATCH}", y - 4));
@@ -125,6 +142,11 @@ impl ChartWriter<'_> {
         let triangle = format!("M{left} {y}h{SWATCH}v-9z");
         self.write_path("chart-lag", "chart-key", &triangle);
         self.write_fitted(kind, left + ENTRY_INDENT, y, area);
+
+        if beside_scale.is_some() {
+            let left = left + ENTRY_INDENT + area.width + 2 * ENTRY_GAP;
+            self.write_text(kind, left, y, &scale);
+        }
     }
 
     /// The x and the line of each entry.

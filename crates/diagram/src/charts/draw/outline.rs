@@ -29,7 +29,8 @@ impl ChartWriter<'_> {
         if to < from {
             return Outline(Vec::new());
         }
-        let longest_slope = LONG_WAIT.min(Millis(range.1.since(range.0).0 / SLOPES_PER_AXIS));
+        let longest_slope =
+            LONG_WAIT.min(Millis(self.charts.scale_length() as u64 / SLOPES_PER_AXIS));
         let width = f64::from(px(length(&self.axis)));
         let x = |at| px(self.axis.start) + (self.charts.fraction(at) * width).round() as Tenths;
 

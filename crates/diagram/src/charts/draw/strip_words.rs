@@ -110,6 +110,8 @@ impl ChartWriter<'_> {
         let is_low = lines.len() == 1;
         if (fact.tone == Tone::Loss || is_isr_count) && !is_low {
             lines.remove(0);
+        } else if !self.is_first_line_taken(area, mention) {
+            lines.truncate(1);
         }
         // A lane of one line has no room for more than the plain wording.
         let wordings = fact.wordings.iter();
@@ -169,6 +171,24 @@ impl ChartWriter<'_> {
         false
     }
 
+    /// Whether another state has the first line where this one begins. Only then may it go below.
+    fn is_first_line_taken(&self, area: &StripArea<'_>, mention: &Mention<'_>) -> bool {
+        let x = mention.x().start + INDENT;
+        !self.is_free(&(x..x + 1), &WORD.rows(baseline(&area.y, 0)))
+    }
+
+    /// The baselines that a number can have in a lane, from its foot upwards. The lab keeps the
+    /// first line for states, because pointing gives every number there.
+    fn baselines(&self, y: &Range<i32>) -> impl Iterator<Item = i32> + use<> {
+        let first = baseline(y, 0);
+        let lowest = match line_count(y) {
+            1 => first,
+            lines => baseline(y, lines - 1).max(y.end - FOOT),
+        };
+        let highest = first + i32::from(self.charts.is_in_lab) * length(&WORD.rows(first));
+        (highest..=lowest).rev()
+    }
+
     /// Writes the number of a backlog before its end `at`, if at least half of it is over its fault.
     fn draw_not_copied(&mut self, area: &StripArea<'_>, label: &String, since: Millis, at: Millis) {
         let end = self.x(at);
@@ -182,7 +202,10 @@ impl ChartWriter<'_> {
         // The lowest place that no curve touches is best, but the first line is for words. The edge
         // of the area is faint, and matters least.
         let x = end - INDENT - fitted.width..end - INDENT;
-        let free = baselines(&area.y).filter(|y| self.gaps(&x, *y).first() == Some(&x));
+        let free = self.baselines(&area.y).filter(|&y| {
+            let is_crossed = self.charts.is_in_lab && area.has_line_through(&x, y);
+            !is_crossed && self.gaps(&x, y).first() == Some(&x)
+        });
         let best = free.min_by_key(|&y| {
             let is_in_first_line = WORD.rows(y).start < WORD.rows(baseline(&area.y, 0)).end;
             // Of the places that take room from the words, the first line itself takes least.
@@ -205,7 +228,8 @@ impl ChartWriter<'_> {
             WORD.fit(slice::from_ref(label), length(&room))
                 .map(|_| room)
         });
-        let mut places = rooms.flat_map(|room| baselines(&area.y).map(move |y| (room.clone(), y)));
+        let mut places =
+            rooms.flat_map(|room| self.baselines(&area.y).map(move |y| (room.clone(), y)));
         let place = places.find_map(|(room, y)| {
             self.gaps(&room, y).into_iter().find_map(|gap| {
                 let fitted = WORD.fit(slice::from_ref(label), length(&gap))?;
@@ -243,13 +267,4 @@ impl ChartWriter<'_> {
         gaps.retain(|gap| !gap.is_empty());
         gaps
     }
-}
-
-/// The baselines that a number can have in a lane, from its foot upwards.
-fn baselines(y: &Range<i32>) -> impl Iterator<Item = i32> + use<> {
-    let lowest = match line_count(y) {
-        1 => baseline(y, 0),
-        lines => baseline(y, lines - 1).max(y.end - FOOT),
-    };
-    (baseline(y, 0)..=lowest).rev()
 }

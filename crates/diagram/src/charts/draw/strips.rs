@@ -69,7 +69,8 @@ impl Placed<'_> {
     /// Whether both show the same failure of a broker that delays nobody, and so look like one.
     fn continues_into(&self, next: &Placed<'_>) -> bool {
         let failure = self.segment.state.failure();
-        [self.fill(), next.fill()] == [Fill::Absent; 2]
+        matches!(self.fill(), Fill::Apart | Fill::Down)
+            && self.fill() == next.fill()
             && failure.is_some()
             && failure == next.segment.state.failure()
     }
@@ -233,8 +234,8 @@ impl<'a> ChartWriter<'a> {
             }
         }
 
-        for (fill, path) in [Fill::Absent, Fill::Blocked].into_iter().zip(paths) {
-            self.write_path("chart-lag", fill.class(), &path);
+        for (class, path) in ["", Fill::Blocked.class()].into_iter().zip(paths) {
+            self.write_path("chart-lag", class, &path);
         }
         edges
     }

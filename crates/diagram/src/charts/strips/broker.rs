@@ -48,6 +48,11 @@ pub struct Lack {
 }
 
 impl Trouble {
+    fn is_down(self) -> bool {
+        use Trouble::*;
+        matches!(self, ShutDown | Crashed | Fault(BrokerFault::Down))
+    }
+
     /// Whether it stops the broker's work.
     pub(super) fn is_failure(self) -> bool {
         match self {
@@ -91,7 +96,8 @@ impl BrokerState {
             _ if self.blocks_hw => Fill::Blocked,
             ReplicaRole::InSync if !has_failed => Fill::InSync,
             ReplicaRole::Unassigned if self.trouble.is_none() => Fill::None,
-            _ => Fill::Absent,
+            _ if self.trouble.is_some_and(Trouble::is_down) => Fill::Down,
+            _ => Fill::Apart,
         }
     }
 }

@@ -57,7 +57,10 @@ fn a_stalled_follower_blocks_the_hw_and_with_acks_1_only_the_consumer_waits() {
     );
     assert_eq!(numbers(&charts, 3), ["31 not copied", "HW 1 behind"]);
     // The burst after the stall is levelled.
-    assert_eq!(charts.strips(0)[2].peak_lag(charts.range), 1);
+    assert_eq!(
+        charts.strips(0)[2].peak_lag(charts.range, charts.range.1),
+        1
+    );
 
     let level = charts
         .counts(0, Panel::Visibility)

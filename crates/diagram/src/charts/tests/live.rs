@@ -301,7 +301,7 @@ fn what_a_leader_lacks_is_named_soon_after_its_election() {
 }
 
 /// Points along the lines of HW lag, close enough together to find one inside a word.
-fn lag_line_points(drawing: &ChartDrawing) -> Vec<(f64, f64)> {
+pub(super) fn lag_line_points(drawing: &ChartDrawing) -> Vec<(f64, f64)> {
     let paths = drawing.markup.split(r#"chart-lag-line " d=""#).skip(1);
     let pieces = paths.flat_map(|path| path.split('"').next().unwrap().split('M'));
     let point = |text: &str| -> Option<(f64, f64)> {
