@@ -175,6 +175,38 @@ test("a correction survives typing, and ends when the text is replaced", async (
   await expect(field).toHaveValue("2");
 });
 
+test("a correction does not spread to a topic that is added later", async ({ page }) => {
+  await open(page, "import/en/");
+  await box(page).fill(`${description("payments", "1,2,3")}CurrentVoters: [7,8,9]\n`);
+  const payments = page.getByRole("textbox", { name: /min.insync.replicas.*payments/ });
+  await payments.fill("1", ANALYSIS);
+  await payments.press("Enter");
+  await expect(payments).toHaveAccessibleName(/set by you/, ANALYSIS);
+
+  await payments.blur();
+  await paste(page, description("orders", "1,2"));
+  await expect(answer(page)).toContainText("one failure away", ANALYSIS);
+  await expect(payments).toHaveValue("1");
+  await expect(page.getByRole("textbox", { name: /min.insync.replicas.*orders/ })).toHaveValue("2");
+});
+
+test("filtered output names its topics, and leaves a broker's outage unknown @phone", async ({ page }) => {
+  await open(page, "import/en/");
+  await box(page).fill(`$ kafka-topics.sh --bootstrap-server a:9092 --describe --topic payments
+${description("payments", "1,2,3")}`);
+  await expect(answer(page)).toContainText("Every partition of payments stays available", ANALYSIS);
+  await expect(page.getByRole("region", { name: "Findings" })).not.toContainText("Safe");
+  await expect(page.getByRole("row", { name: /^2/ }).getByRole("cell")).toHaveText("Unknown");
+  await fits(page);
+});
+
+test("an unchecked quorum does not hide the findings in the table of brokers", async ({ page }) => {
+  await open(page, "import/en/");
+  await page.getByRole("group", { name: /example/i }).getByRole("button").first().click();
+  const cell = page.getByRole("row", { name: /^1/ }).getByRole("cell").last();
+  await expect(cell).toHaveText(/^\d partition.*quorum was not checked$/, ANALYSIS);
+});
+
 test("the table of brokers says whose loss endangers the quorum @phone", async ({ page }) => {
   await open(page, "import/en/");
   await box(page).fill(`${description("orders", "1,2,3", 1)}NodeId LogEndOffset Lag LastFetchTimestamp LastCaughtUpTimestamp Status

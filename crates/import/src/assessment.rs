@@ -61,6 +61,13 @@ impl Assessment {
         }
     }
 
+    fn add_doubts_about_stop(&mut self, report: &ImportReport) {
+        self.add_incomplete_input_reasons(report);
+        for doubt in &report.cluster.doubts_about_stop {
+            self.add(doubt.clone());
+        }
+    }
+
     fn add_unknown_settings<'a>(&mut self, names: impl IntoIterator<Item = &'a str>) {
         for name in names {
             self.add(Reason::UnknownSetting(name.to_owned()));
@@ -166,6 +173,16 @@ fn no_partitions_reason(report: &ImportReport) -> Reason {
     }
 }
 
+impl ImportReport {
+    /// Why a broker's outage may harm more than [`ImportReport::brokers`] shows: the output is
+    /// filtered, incomplete or out of date. The same reason rules out a safe stop.
+    pub fn doubt_about_outages(&self) -> Option<Reason> {
+        let mut assessment = Assessment::default();
+        assessment.add_doubts_about_stop(self);
+        assessment.reasons.into_iter().next()
+    }
+}
+
 /// The simulated result of shutting down some brokers or zones together.
 pub struct ShutdownReport {
     /// The zones that the user asked to stop.
@@ -247,10 +264,7 @@ pub fn assess_shutdown(report: &ImportReport, brokers: &[u32]) -> ShutdownReport
         );
     }
 
-    assessment.add_incomplete_input_reasons(report);
-    for doubt in &report.cluster.doubts_about_stop {
-        assessment.add(doubt.clone());
-    }
+    assessment.add_doubts_about_stop(report);
     if report.cluster.has_suspect_host && majority == Majority::Kept {
         assessment.add(Reason::UnnamedLag);
     }
@@ -329,6 +343,7 @@ pub(crate) fn assess_one_failure(
     let is_unchecked = |problem: &&Problem| match problem {
         // Racks change only the answer for a zone.
         Problem::IgnoredKey(name) => keys::affects_answer(name) && name != RACK && matters(name),
+        Problem::IgnoredConfig { is_in_input } => !is_in_input,
         _ => problem.is_storage_doubt(),
     };
     for problem in problems(report).filter(is_unchecked) {

@@ -80,7 +80,7 @@ impl Config {
         config.unread = unread.cloned().collect();
 
         let mut problems = Vec::new();
-        config.add_entries(parsed, &mut problems);
+        config.add_entries(parsed, edits, &mut problems);
         parsed.entries = Vec::new();
         for edit in edits {
             config.apply(edit);
@@ -98,7 +98,12 @@ impl Config {
         config
     }
 
-    fn add_entries(&mut self, parsed: &ParsedInput, problems: &mut Vec<(Location, Problem)>) {
+    fn add_entries(
+        &mut self,
+        parsed: &ParsedInput,
+        edits: &[Edit],
+        problems: &mut Vec<(Location, Problem)>,
+    ) {
         let mut indexes = BTreeMap::new();
         for ((topic, name), range) in precedence::resolve(parsed, problems) {
             let precedence::ValueRange {
@@ -120,8 +125,12 @@ impl Config {
                 _ => Origin::Read(worst.at),
             };
 
+            // Topics share a row only if the same edits name them.
+            let names_topic =
+                |edit: &Edit| topic.is_some_and(|it| edit.names_topic(it, name, &worst.value));
+            let named_by: Vec<_> = edits.iter().map(names_topic).collect();
             let index = *indexes
-                .entry((name, target.clone()))
+                .entry((name, target.clone(), named_by))
                 .or_insert_with(|| self.push(name, &worst.value, origin, target));
             if !is_verified {
                 self.unverified.insert(index);
@@ -140,13 +149,19 @@ impl Config {
     fn apply(&mut self, edit: &Edit) {
         let name = edit.canonical_name();
         let value = keys::canonical_value(name, &edit.value);
-        if !matches!(edit.target, Target::Topics(_)) {
+        if matches!(edit.target, Target::Cluster | Target::Everywhere) {
             self.set_if_absent(name, &value, Origin::Edited);
         }
 
         for (index, row) in self.rows.iter_mut().enumerate() {
-            if row.name == name && (edit.target == Target::Everywhere || edit.target == row.target)
-            {
+            let is_target = match (&edit.target, &row.target) {
+                (Target::Everywhere, _) => true,
+                (Target::NamedTopics(..), Target::Topics(read)) => {
+                    edit.names_topic(&row.topics[0], name, read)
+                }
+                (target, own) => target == own,
+            };
+            if row.name == name && is_target {
                 row.value.clone_from(&value);
                 row.origin = Origin::Edited;
                 self.lowest_min_isr.remove(&index);

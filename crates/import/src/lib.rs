@@ -54,7 +54,7 @@ pub use location::Location;
 pub use nodes::NodeTrouble;
 pub use parsed_input::Format;
 pub use partition::Partition;
-pub use problem::{Problem, UncertainConfig};
+pub use problem::{Problem, UncertainConfig, VolumeFault};
 pub use profile::Profile;
 pub use quorum::{Majority, Quorum};
 pub use report::{AssessmentBasis, BrokerReport, ImportReport};

@@ -58,6 +58,11 @@ pub struct LogDirectory {
 }
 
 impl LogDirectory {
+    pub fn parse_list(list: &str, at: Location) -> impl Iterator<Item = LogDirectory> {
+        let paths = resolve_placeholder("", list).split(',');
+        paths.map(move |path| LogDirectory::parse(path, Some(at)))
+    }
+
     pub fn parse(text: &str, named_at: Option<Location>) -> LogDirectory {
         let text = text.trim();
         let placeholder = text.find(PLACEHOLDER_MARKS);
@@ -80,8 +85,7 @@ pub struct LogSettings {
 
 impl LogSettings {
     pub fn set(&mut self, setting: LogSetting, list: &str, at: Location) {
-        let paths = resolve_placeholder("", list).split(',');
-        let directories = paths.map(|path| LogDirectory::parse(path, Some(at)));
+        let directories = LogDirectory::parse_list(list, at);
         self.values.insert(setting, directories.collect());
     }
 

@@ -232,6 +232,8 @@ pub struct ParsedInput {
     /// The first line that suggests a broker container takes its settings from a file, such as a
     /// mounted `server.properties`.
     pub mounted_config: Option<Location>,
+    /// The first mount of a config file at a path that its image does not read.
+    pub ignored_config: Option<Location>,
     /// The first StatefulSet without a known broker image. Its image may ignore or override the
     /// input's `server.properties`.
     pub unknown_stateful_set: Option<Location>,

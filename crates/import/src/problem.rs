@@ -42,6 +42,20 @@ pub enum UncertainConfig {
     ConflictingNodeId,
     /// Compose files with one broker each show fewer brokers than a topic needs.
     MissingHosts,
+    /// A command or a mount may decide which config file a broker starts from.
+    UndecidedConfigFile,
+    /// A config file, a command or an unknown image may decide ZooKeeper's list of servers.
+    UndecidedEnsemble,
+}
+
+/// Why a mounted volume does not keep a node's log.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum VolumeFault {
+    /// Compose does not mount a volume without a name again after `down`.
+    Anonymous,
+    ReadOnly,
+    /// It is in a directory such as `/tmp`, which the host empties when it restarts.
+    TemporaryHostDirectory,
 }
 
 /// Something in the input that was skipped, is doubtful or is dangerous. It never quotes a line,
@@ -56,6 +70,11 @@ pub enum Problem {
     Unresolved(String),
     /// A container takes its settings from a file that is not in the input.
     MountedConfig,
+    /// A container mounts a config file at a path that its image does not read. Unless the file is
+    /// in the input, the settings that the container was meant to have are unknown.
+    IgnoredConfig {
+        is_in_input: bool,
+    },
     /// Known software is configured in a way that may not take effect.
     UncertainConfig(UncertainConfig),
     /// The line seems to be about this setting, but was not understood.
@@ -113,6 +132,8 @@ pub enum Problem {
     UnusedCheckpoint,
     /// The brokers' logs are deleted with their pods or containers.
     EphemeralStorage,
+    /// A node's log is on this mount, which cannot keep it.
+    UnfitVolume(VolumeFault),
     /// A container has no persistent volume that could keep its log.
     NoDataVolume,
     /// A container has persistent volumes, but this log directory is on none of them.
@@ -130,6 +151,12 @@ pub enum Problem {
     UnusedLogDirectory,
     /// ZooKeeper's data is deleted with its pods or containers.
     EphemeralZooKeeper,
+    /// ZooKeeper's image keeps data in this directory, which is on none of the node's volumes.
+    ZooKeeperOutsideVolume(String),
+    /// A ZooKeeper node runs alone, because this variable or file does not list the others.
+    StandaloneZooKeeper(String),
+    /// The input has more than this many config files, too many to match with this container.
+    TooManyConfigs(usize),
     /// The number of brokers, and a replication factor that exceeds it.
     TooFewBrokers(usize, usize),
     /// An internal topic needs more brokers than exist. Holds the topic, the number of brokers and
@@ -182,6 +209,7 @@ impl Problem {
                 | Problem::LogOutsideVolume
                 | Problem::DefaultLogOutsideVolume(..)
                 | Problem::HiddenMount(_)
+                | Problem::UnfitVolume(_)
         )
     }
 
@@ -191,6 +219,7 @@ impl Problem {
                 self,
                 Problem::EphemeralStorage
                     | Problem::EphemeralZooKeeper
+                    | Problem::ZooKeeperOutsideVolume(_)
                     | Problem::SharedLogDirectory
             )
     }
@@ -198,7 +227,7 @@ impl Problem {
     pub(crate) fn is_storage_doubt(&self) -> bool {
         matches!(
             self,
-            Problem::UncheckedStorage | Problem::UnusedLogDirectory
+            Problem::UncheckedStorage | Problem::UnusedLogDirectory | Problem::TooManyConfigs(_)
         )
     }
 
@@ -215,6 +244,7 @@ impl Problem {
                     | Problem::TooFewForInternal(..)
                     | Problem::FragileQuorum(_)
                     | Problem::FragileEnsemble(_)
+                    | Problem::StandaloneZooKeeper(_)
                     | Problem::SingleReplica(_)
             )
     }

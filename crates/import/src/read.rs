@@ -11,8 +11,10 @@ mod command;
 mod comment;
 mod completeness;
 mod compose;
+mod config_file;
 mod container;
 mod context;
+mod continuation;
 mod deployment;
 mod describe;
 mod document;
@@ -42,10 +44,12 @@ mod session;
 mod shell;
 mod strimzi;
 mod table;
+mod termination;
 mod tree;
 mod uncertain_config;
 mod variables;
 mod yaml;
+mod zookeeper_image;
 
 use std::mem::take;
 

@@ -1,5 +1,7 @@
 //! The settings of a report, where each comes from, and the user's corrections.
 
+use std::collections::BTreeSet;
+
 use highwater_core::scenario::{Expected, SettingError, names};
 use serde::{Deserialize, Serialize};
 
@@ -14,6 +16,8 @@ pub enum Target {
     /// The topic overrides that share this value in the input, such as every topic with
     /// `min.insync.replicas=1` for `"1"`.
     Topics(String),
+    /// Like `Topics`, for only these topics. A topic that is added later keeps its own value.
+    NamedTopics(String, BTreeSet<String>),
     /// The cluster-wide value and every topic's override.
     Everywhere,
 }
@@ -40,6 +44,12 @@ impl Edit {
             return Ok(());
         }
         keys::validate(&self.name, &self.value)
+    }
+
+    /// Whether the edit names a topic that sets `name` to `value` in the input.
+    pub(crate) fn names_topic(&self, topic: &str, name: &str, value: &str) -> bool {
+        matches!(&self.target, Target::NamedTopics(read, topics) if read == value && topics.contains(topic))
+            && self.canonical_name() == name
     }
 
     pub(crate) fn canonical_name(&self) -> &str {
@@ -75,13 +85,28 @@ pub struct SettingRow {
     /// The source of the value. If several topics share the row, it is the source of the first
     /// topic's value.
     pub origin: Origin,
-    /// The target of an edit that changes this row.
+    /// [`Target::Cluster`], or [`Target::Topics`] with the value in the input.
     pub target: Target,
     /// The topics that set it; empty for a cluster-wide value.
     pub topics: Vec<String>,
 }
 
 impl SettingRow {
+    /// The edit that gives this row another value.
+    pub fn correction(&self, value: &str) -> Edit {
+        let target = match &self.target {
+            Target::Topics(read) => {
+                Target::NamedTopics(read.clone(), self.topics.iter().cloned().collect())
+            }
+            other => other.clone(),
+        };
+        Edit {
+            target,
+            name: self.name.clone(),
+            value: value.to_owned(),
+        }
+    }
+
     /// Whether neither the input nor the user stated the value.
     pub fn is_assumed(&self) -> bool {
         !matches!(self.origin, Origin::Read(_) | Origin::Edited)

@@ -1,4 +1,5 @@
-//! Checks that each container keeps its log on a persistent volume of its own.
+//! Checks that each broker, controller and ZooKeeper node keeps its log on a volume of its own: a
+//! named volume, a claim or a host directory that can be written and survives a restart.
 //!
 //! The check runs after all sources are read, because a mounted config file may be in any of them.
 
@@ -10,9 +11,9 @@ use crate::entry::Section;
 use crate::location::Location;
 use crate::log_directory::{LogDirectory, LogSetting, LogSettings, PLACEHOLDER_MARKS};
 use crate::parsed_input::{DeploymentId, ParsedInput};
-use crate::problem::Problem;
+use crate::problem::{Problem, VolumeFault};
 
-/// Each container is checked against each config file. More files than this count as unread.
+/// Each container is checked against each config file, so their number is limited.
 const MAX_CONFIGS: usize = 100;
 
 /// The containers that run a node, and the keys of config files that may place its log.
@@ -48,6 +49,8 @@ pub struct Container {
 pub struct ContainerLogs {
     pub variables: LogSettings,
     pub reads_config_file: bool,
+    /// Whether it mounts a config file that its image does not read.
+    pub ignores_config_file: bool,
     /// The directory if neither a variable nor the config file names one.
     pub default: LogDirectory,
     /// The variable or key that replaces `default`.
@@ -56,8 +59,8 @@ pub struct ContainerLogs {
     pub may_move: bool,
     /// Whether the image appends the node's id to the directory.
     pub appends_node_id: bool,
-    /// The image's own `VOLUME`.
-    pub image_volume: Option<&'static str>,
+    /// The image's own `VOLUME`s.
+    pub image_volumes: &'static [&'static str],
 }
 
 /// A mount, with the facts that the declaration of its volume adds.
@@ -65,15 +68,29 @@ pub struct Volume {
     pub at: Location,
     /// The path in the container.
     pub target: String,
-    /// Whether its content outlives the container.
-    pub is_persistent: bool,
-    /// Whether it could keep a log, unlike a read-only mount or the host's time zone.
+    pub durability: Durability,
+    /// Whether it could keep a log, unlike a single file or the host's time zone.
     pub is_for_data: bool,
     /// The volume and the path within it. `None` if each container gets its own.
     pub shared_source: Option<PathBuf>,
 }
 
+/// Whether a volume keeps what a node writes to it.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Durability {
+    Durable,
+    /// It is declared to end with the container, as `tmpfs` and `emptyDir` are.
+    Ephemeral,
+    Unfit(VolumeFault),
+    /// Its kind is not known, or a variable decides.
+    Unknown,
+}
+
 impl Volume {
+    fn may_be_durable(&self) -> bool {
+        matches!(self.durability, Durability::Durable | Durability::Unknown)
+    }
+
     fn holds(&self, directory: &Path) -> bool {
         directory.starts_with(&self.target)
     }
@@ -83,19 +100,15 @@ impl Volume {
     }
 }
 
-/// The mount that a directory is on.
-pub fn innermost_volume<'a>(volumes: &'a [Volume], directory: &Path) -> Option<&'a Volume> {
-    let holders = volumes.iter().filter(|it| it.holds(directory));
-    holders.max_by_key(|it| Path::new(&it.target).components().count())
-}
-
 /// The part of a container's file system that a log directory is on.
 enum Placement<'a> {
     Mount(&'a Volume),
     /// The temporary volume at the image's `VOLUME`, which hides this mount of a parent directory.
     HiddenMount(&'a Volume, &'static str),
-    /// No mount is over the directory.
-    Container,
+    /// The container's own file system, although it has this volume for data.
+    Beside(&'a Volume),
+    /// The container has no volume that could keep a log, wherever that is.
+    NoDataVolume,
     Unknown,
 }
 
@@ -124,47 +137,60 @@ impl Container {
             volume.target.contains(PLACEHOLDER_MARKS)
                 || (!log.is_exact && volume.is_within(&log.path) && !volume.holds(&log.path))
         };
-        if !log.path.has_root() || self.volumes.iter().any(may_hold_log) {
+        let is_located = log.path.has_root() && !self.volumes.iter().any(may_hold_log);
+
+        let holders = self.volumes.iter().filter(|it| it.holds(&log.path));
+        let innermost = holders.max_by_key(|it| Path::new(&it.target).components().count());
+        if is_located && let Some(mount) = innermost {
+            let hides_mount = |path: &&&str| log.path.starts_with(path) && !mount.is_within(path);
+            return match self.logs.image_volumes.iter().find(hides_mount) {
+                Some(path) if mount.may_be_durable() => Placement::HiddenMount(mount, path),
+                _ => Placement::Mount(mount),
+            };
+        }
+        if self.may_have_other_volumes {
             return Placement::Unknown;
         }
 
-        let innermost = innermost_volume(&self.volumes, &log.path);
-        match (innermost, self.logs.image_volume) {
-            (None, _) if self.may_have_other_volumes => Placement::Unknown,
-            (None, _) => Placement::Container,
-            (Some(outer), Some(path))
-                if outer.is_persistent && log.path.starts_with(path) && !outer.is_within(path) =>
-            {
-                Placement::HiddenMount(outer, path)
-            }
-            (Some(volume), _) => Placement::Mount(volume),
+        let mut durable = self.volumes.iter().filter(|it| it.may_be_durable());
+        match durable.find(|it| it.is_for_data || it.holds(&log.path)) {
+            None => Placement::NoDataVolume,
+            Some(volume) if is_located => Placement::Beside(volume),
+            Some(_) => Placement::Unknown,
         }
     }
 
     /// The risk or the doubt about one log directory.
     fn problem(&self, log: &LogDirectory) -> Option<(Location, Problem)> {
         let unchecked = (log.named_at.unwrap_or(self.at), Problem::UncheckedStorage);
-        let mut persistent = self.volumes.iter().filter(|it| it.is_persistent);
-        let data_volume = persistent.find(|it| it.is_for_data || it.holds(&log.path));
-
-        Some(match (self.place(log), data_volume, log.named_at) {
-            (Placement::Mount(volume), ..) if !volume.is_persistent => {
-                (volume.at, Problem::EphemeralStorage)
-            }
-            (Placement::Mount(_), _, None) if self.logs.may_move => unchecked,
-            (Placement::Mount(_), ..) => return None,
-            (Placement::HiddenMount(volume, path), ..) => {
+        Some(match self.place(log) {
+            Placement::Mount(volume) => match volume.durability {
+                Durability::Durable if self.logs.may_move && log.named_at.is_none() => unchecked,
+                Durability::Durable => return None,
+                Durability::Ephemeral => (volume.at, Problem::EphemeralStorage),
+                Durability::Unfit(fault) => (volume.at, Problem::UnfitVolume(fault)),
+                Durability::Unknown => (volume.at, Problem::UncheckedStorage),
+            },
+            Placement::HiddenMount(volume, path) => {
                 (volume.at, Problem::HiddenMount(path.to_owned()))
             }
-            (_, None, _) if !self.may_have_other_volumes => (self.at, Problem::NoDataVolume),
-            (Placement::Container, _, Some(at)) => (at, Problem::LogOutsideVolume),
-            (Placement::Container, Some(volume), None) => {
-                let path = log.path.to_string_lossy().into_owned();
-                let key = self.logs.key.to_owned();
-                (volume.at, Problem::DefaultLogOutsideVolume(path, key))
-            }
-            (Placement::Container | Placement::Unknown, ..) => unchecked,
+            Placement::Beside(volume) => match log.named_at {
+                Some(at) => (at, Problem::LogOutsideVolume),
+                None => {
+                    let path = log.path.to_string_lossy().into_owned();
+                    let key = self.logs.key.to_owned();
+                    (volume.at, Problem::DefaultLogOutsideVolume(path, key))
+                }
+            },
+            Placement::NoDataVolume => (self.at, Problem::NoDataVolume),
+            Placement::Unknown => unchecked,
         })
+    }
+
+    /// Whether the directories in a key would be durable too, so that the key makes no difference.
+    fn would_keep(&self, key: &ConfigKey) -> bool {
+        let mut logs = LogDirectory::parse_list(&key.value, key.at);
+        logs.all(|log| self.problem(&log).is_none())
     }
 
     /// A risk counts only if it holds for each of the `possible` lists of log directories.
@@ -196,7 +222,7 @@ impl Container {
 /// Warns about each log that may be lost or is shared, and each key that the check cannot use.
 pub fn check(parsed: &mut ParsedInput) {
     let ParsedStorage {
-        containers,
+        mut containers,
         config_keys,
     } = take(&mut parsed.storage);
     // A config file alone shows no volumes, so there is nothing to check its directories against.
@@ -204,7 +230,8 @@ pub fn check(parsed: &mut ParsedInput) {
         return;
     }
 
-    let is_mounted = containers.iter().any(|it| it.logs.reads_config_file);
+    let is_read = containers.iter().any(|it| it.logs.reads_config_file);
+    let ignoring = containers.iter().find(|it| it.logs.ignores_config_file);
     let mut configs = Vec::new();
     for section in parsed.broker_files.clone() {
         let mut config = LogSettings {
@@ -212,28 +239,38 @@ pub fn check(parsed: &mut ParsedInput) {
             ..LogSettings::default()
         };
         for key in config_keys.get(&section).into_iter().flatten() {
-            let Some(setting) = key.setting.filter(|_| is_mounted) else {
-                parsed.warn(key.at, Problem::UnusedLogDirectory);
-                continue;
-            };
-            // Several files may have been pasted into one section.
-            if config.values.contains_key(&setting) {
-                configs.push(config.clone());
+            match key.setting {
+                Some(setting) if is_read => {
+                    // Several files may have been pasted into one section.
+                    if config.values.contains_key(&setting) {
+                        configs.push(config.clone());
+                    }
+                    config.set(setting, &key.value, key.at);
+                }
+                Some(_) if ignoring.is_some_and(|it| it.would_keep(key)) => {}
+                _ => parsed.warn(key.at, Problem::UnusedLogDirectory),
             }
-            config.set(setting, &key.value, key.at);
         }
         configs.push(config);
     }
-    if configs.len() > MAX_CONFIGS {
-        configs.clear();
-    }
 
-    let mut owners = BTreeMap::new();
-    for container in &containers {
-        let possible = container.possible_logs(&configs);
-        for (at, problem) in container.problems(&possible) {
-            parsed.warn(at, problem);
+    if configs.len() > MAX_CONFIGS {
+        for container in containers.extract_if(.., |it| it.logs.reads_config_file) {
+            parsed.warn(container.at, Problem::TooManyConfigs(MAX_CONFIGS));
         }
+    }
+    for (at, problem) in judge(&containers, &configs) {
+        parsed.warn(at, problem);
+    }
+}
+
+/// The risks and doubts about the logs of `containers`, each of which may mount any of `configs`.
+pub fn judge(containers: &[Container], configs: &[LogSettings]) -> Vec<(Location, Problem)> {
+    let mut problems = Vec::new();
+    let mut owners = BTreeMap::new();
+    for container in containers {
+        let possible = container.possible_logs(configs);
+        problems.extend(container.problems(&possible));
 
         // Different config files may keep the logs apart.
         let ([logs], 1..) = (&possible[..], container.copies) else {
@@ -242,8 +279,9 @@ pub fn check(parsed: &mut ParsedInput) {
         for (path, mount) in logs.iter().filter_map(|log| container.reachable_log(log)) {
             let owner = owners.entry((&container.deployment, path));
             if container.copies > 1 || *owner.or_insert(&container.owner) != &container.owner {
-                parsed.warn(mount, Problem::SharedLogDirectory);
+                problems.push((mount, Problem::SharedLogDirectory));
             }
         }
     }
+    problems
 }

@@ -19,8 +19,8 @@ use crate::report::ImportReport;
 use crate::setting::Origin;
 pub use advice::{advice_for_reason, collect_advice, how_to_find_racks};
 pub use answer::{
-    answer_label, choices, config_only_assumptions, describe_assumed_settings, describe_reason,
-    headline, how_to_find, question_for_setting,
+    answer_label, choices, config_only_assumptions, describe_assumed_settings,
+    describe_doubt_about_outages, describe_reason, headline, how_to_find, question_for_setting,
 };
 pub use location::format_location;
 pub use problem::{error, problem};

@@ -15,11 +15,11 @@ pub struct ZooKeeperNodes {
     pub at: Location,
     /// Their number, or the reason why it is unknown.
     pub count: Result<usize, UncertainConfig>,
-    /// The line that declares their storage to be ephemeral or off.
-    pub ephemeral_storage: Option<Location>,
+    /// The risks and doubts about their storage and their lists of servers.
+    pub problems: Vec<(Location, Problem)>,
 }
 
-/// Warns about each ensemble that is too small or ephemeral. Returns the size of the smallest.
+/// Warns about each ensemble that is too small or may lose its data. Returns the size of the smallest.
 pub fn check(parsed: &mut ParsedInput, config: &Config) -> Option<usize> {
     // Beside a KRaft cluster, ZooKeeper serves another program.
     if config.row(CONTROLLER)?.known_value() == Some("kraft") {
@@ -30,8 +30,8 @@ pub fn check(parsed: &mut ParsedInput, config: &Config) -> Option<usize> {
     for ensemble in take(&mut parsed.ensembles).into_values() {
         let mut size = Some(0_usize);
         for nodes in ensemble.values() {
-            if let Some(at) = nodes.ephemeral_storage {
-                parsed.warn(at, Problem::EphemeralZooKeeper);
+            for (at, problem) in &nodes.problems {
+                parsed.warn(*at, problem.clone());
             }
             if let Err(kind) = nodes.count {
                 parsed.add_uncertain_config(nodes.at, kind);

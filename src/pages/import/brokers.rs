@@ -34,6 +34,9 @@ pub fn BrokerOutageTable(report: StoredValue<Arc<ImportReport>>) -> impl IntoVie
         .into_iter()
         .map(|heading| view! { <th scope="col">{heading}</th> });
 
+    let doubt = words::describe_doubt_about_outages(text, &report.get_value());
+    let is_in_doubt = doubt.is_some();
+
     let shown = RwSignal::new(INITIAL_ROWS);
     let row = move |index: usize| {
         let broker = report.get_value().brokers[index].clone();
@@ -44,11 +47,17 @@ pub fn BrokerOutageTable(report: StoredValue<Arc<ImportReport>>) -> impl IntoVie
             crash,
             majority,
         } = broker;
-        let cell = |outage, impacts: Vec<OutageImpact>| {
+        let cell = |outage, mut impacts: Vec<OutageImpact>| {
+            // Harm to the partitions that were read is certain, but its absence proves nothing.
+            impacts.retain(|impact| !is_in_doubt || severity(impact.effect).is_some());
+            let unknown = impacts.is_empty().then(|| {
+                view! { <p data-severity="warning">{say!(text, ImportAnswerUnknown)}</p> }
+            });
             let list = |impact| view! { <ImpactList report broker=id outage impact /> };
             view! {
-                <QuorumImpact majority />
+                {unknown}
                 {impacts.into_iter().map(list).collect_view()}
+                <QuorumImpact majority />
             }
         };
         view! {
@@ -64,6 +73,7 @@ pub fn BrokerOutageTable(report: StoredValue<Arc<ImportReport>>) -> impl IntoVie
 
     view! {
         <h2 id="import-brokers">{say!(text, ImportBrokers)}</h2>
+        {doubt.map(|doubt| view! { <p class="quiet">{doubt}</p> })}
         <table class="import-brokers" aria-labelledby="import-brokers">
             <thead>
                 <tr>
@@ -79,16 +89,24 @@ pub fn BrokerOutageTable(report: StoredValue<Arc<ImportReport>>) -> impl IntoVie
     }
 }
 
-/// Says that the controller quorum loses, or may lose, its majority.
+/// Says that the controller quorum loses or may lose its majority, or that this was not checked.
 #[component]
 fn QuorumImpact(majority: Majority) -> impl IntoView {
     let effect = words::describe_majority_without_broker(use_text(), majority)?;
-    let severity = if majority == Majority::Lost {
-        "bad"
-    } else {
-        "warning"
+    let severity = match majority {
+        Majority::Lost => Some("bad"),
+        Majority::InDoubt => Some("warning"),
+        Majority::Uncounted | Majority::Kept => None,
     };
     Some(view! { <p data-severity=severity>{effect}</p> })
+}
+
+/// `None` for a harmless effect.
+fn severity(effect: OutageEffect) -> Option<&'static str> {
+    match effect {
+        OutageEffect::Unknown | OutageEffect::NotSimulated => Some("warning"),
+        effect => effect.is_risk().then_some("bad"),
+    }
 }
 
 #[component]
@@ -100,10 +118,7 @@ fn ImpactList(
 ) -> impl IntoView {
     let total = impact.partitions.len();
     let indexes = StoredValue::new(impact.partitions);
-    let severity = match impact.effect {
-        OutageEffect::Unknown | OutageEffect::NotSimulated => Some("warning"),
-        effect => effect.is_risk().then_some("bad"),
-    };
+    let severity = severity(impact.effect);
     let summary = words::describe_effect(use_text(), impact.effect, total).into_any();
 
     let item = move |position: usize| {

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use highwater_i18n::mistake::expected;
 use highwater_i18n::{kafka_names, say};
-use highwater_import::{Edit, ImportReport, SettingRow, text as words};
+use highwater_import::{Edit, ImportReport, SettingRow, Target, text as words};
 use leptos::prelude::*;
 
 use crate::i18n::use_text;
@@ -22,7 +22,7 @@ pub fn SettingsPanel(
             <p class="quiet">{move || words::describe_recognized_formats(text, &report.get())}</p>
             <p class="quiet">{say!(text, ImportSettingsHelp)}</p>
             <ul>
-                <For each=rows key=|row| (row.name.clone(), row.target.clone()) let:initial>
+                <For each=rows key=row_key let:initial>
                     <Setting initial report edits />
                 </For>
             </ul>
@@ -39,6 +39,16 @@ pub fn SettingsPanel(
     }
 }
 
+/// Identifies a row across reports. Corrected topics and later ones with the same value in the input
+/// have a row each.
+fn row_key(row: &SettingRow) -> (String, Target, Option<String>) {
+    (
+        row.name.clone(),
+        row.target.clone(),
+        row.topics.first().cloned(),
+    )
+}
+
 /// One setting's row. It stays mounted when a new report arrives, so that its field keeps the
 /// focus.
 #[component]
@@ -51,22 +61,15 @@ fn Setting(
     let name = kafka_names::label(text, &initial.name);
     let row = Memo::new(move |_| {
         let report = report.get();
-        let current = report
-            .settings
-            .iter()
-            .find(|row| row.name == initial.name && row.target == initial.target);
+        let key = row_key(&initial);
+        let current = report.settings.iter().find(|row| row_key(row) == key);
         current.unwrap_or(&initial).clone()
     });
 
     let error = RwSignal::new(None::<String>);
     Effect::watch(move || row.track(), move |(), _, _| error.set(None), false);
     let change = move |event| {
-        let SettingRow { name, target, .. } = row.get();
-        let edit = Edit {
-            name,
-            target,
-            value: event_target_value(&event).trim().to_owned(),
-        };
+        let edit = row.read().correction(event_target_value(&event).trim());
         match edit.validate() {
             Ok(()) => {
                 error.set(None);

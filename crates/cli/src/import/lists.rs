@@ -76,6 +76,11 @@ impl ReportWriter<'_> {
     }
 
     fn print_broker_outages(&mut self) {
+        if !self.report.brokers.is_empty()
+            && let Some(doubt) = words::describe_doubt_about_outages(self.text, self.report)
+        {
+            self.print_heading(doubt);
+        }
         for broker in &self.report.brokers {
             let id = broker.id;
             if broker.is_shutdown_same_as_crash() {

@@ -2,6 +2,7 @@
 //!
 //! Commands are often quoted inside `sh -c`, so quotes are dropped rather than parsed.
 
+use super::config_file;
 use super::context::Context;
 use super::fields::{id, topic_name};
 use super::image::Image;
@@ -9,6 +10,7 @@ use crate::entry::{Layer, Scope};
 use crate::keys::REPLICATION_FACTOR;
 use crate::location::Location;
 use crate::parsed_input::{ConfigVisibility, ParsedInput};
+use crate::problem::UncertainConfig;
 use crate::software::Software;
 
 /// Splits a line that holds several commands.
@@ -57,6 +59,13 @@ pub fn read(command: &str, at: Location, context: &mut Context, parsed: &mut Par
         image.read_tag(tag, at, parsed);
         if has("run") && context.passes_settings_to_kafka() {
             apply_docker_run_image(command, image.software(tag), at, context, parsed);
+            let targets = words(command).flat_map(|word| word.split([':', ',']));
+            let mut files = targets
+                .filter(|it| it.ends_with("server.properties"))
+                .peekable();
+            if files.peek().is_some() && !files.any(|it| config_file::is_read_from(image, it)) {
+                parsed.add_uncertain_config(at, UncertainConfig::UndecidedConfigFile);
+            }
         }
     }
 

@@ -1,9 +1,7 @@
 //! Recognizes the program that a Compose service, a Kubernetes container or a Helm chart runs.
 
-use std::collections::BTreeSet;
-
 use super::image::Image;
-use super::mount::{self, Mount};
+use super::mount;
 use super::tree::{EXPRESSION, Node};
 
 const NON_BROKER_COMMAND_MARKERS: [&str; 6] = [
@@ -34,9 +32,6 @@ const CONNECT_IMAGES: [&str; 6] = [
     "debezium/connect",
     "debezium/connect-base",
 ];
-
-/// Path suffixes of the directories from which known broker images load a `server.properties`.
-const CONFIG_DIRECTORY_SUFFIXES: [&str; 3] = ["/kafka/config", "/mnt/shared/config", "/etc/kafka"];
 
 fn image_name_node(node: &Node) -> Option<&Node> {
     let image = node.get("image")?;
@@ -97,7 +92,7 @@ pub fn runs_node(node: &Node) -> bool {
 }
 
 /// Whether a container has its image's own command, or calls the script of a known image.
-fn runs_start_script(node: &Node) -> bool {
+pub fn runs_start_script(node: &Node) -> bool {
     let is_known = |command: &str| START_SCRIPTS.iter().any(|script| command.contains(script));
     command_strings(node).next().is_none() || command_strings(node).any(is_known)
 }
@@ -131,24 +126,6 @@ pub fn runs_connect(node: &Node) -> bool {
     CONNECT_IMAGES.contains(&&*format!("{owner}/{name}"))
 }
 
-/// The mounts that may supply a `server.properties`: the file itself or a config folder.
-pub fn config_mounts(node: &Node) -> impl Iterator<Item = Mount<'_>> {
-    let is_config = |target: &str| {
-        target.ends_with("/server.properties")
-            || CONFIG_DIRECTORY_SUFFIXES
-                .iter()
-                .any(|folder| target.trim_end_matches('/').ends_with(folder))
-    };
-    mount::all(node).filter(move |mount| !mount.starts_empty && is_config(mount.target))
-}
-
-/// The first of [`config_mounts`] that is not one of a Compose file's `empty_volumes`.
-pub fn mounted_config<'a>(node: &'a Node, empty_volumes: &BTreeSet<String>) -> Option<&'a Node> {
-    let is_empty = |mount: &Mount| mount.source.is_some_and(|it| empty_volumes.contains(it));
-    let mount = config_mounts(node).find(|mount| !is_empty(mount))?;
-    Some(mount.node)
-}
-
 /// The place and the value of an environment variable. Its last definition counts.
 pub fn variable<'a>(node: &'a Node, name: &str) -> Option<(&'a Node, &'a str)> {
     let defined = variables(node).filter(|(_, key, _)| *key == name).last();
@@ -177,7 +154,7 @@ pub fn variables(node: &Node) -> impl Iterator<Item = (&Node, &str, &str)> {
     entries.chain(items).chain(env)
 }
 
-fn command_strings(node: &Node) -> impl Iterator<Item = &str> {
+pub fn command_strings(node: &Node) -> impl Iterator<Item = &str> {
     strings_under(node, &["command", "entrypoint", "args"])
 }
 

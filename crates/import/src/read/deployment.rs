@@ -9,6 +9,7 @@ mod msk;
 mod storage;
 mod zookeeper;
 
+use super::config_file::{self, ConfigFile};
 use super::context::Context;
 use super::identify::{is_kafka_helm_values, is_set, is_version_1_service};
 use super::release::{self, leading_version};
@@ -132,30 +133,53 @@ impl Deployment<'_> {
 
     /// Reads a broker's container. The image's defaults apply only if no file may replace them.
     fn read_container(&mut self, node: &Node) {
-        let image = node.get("image").unwrap_or(node);
-        let Some(software) = self.record_software(image) else {
+        let name = node.get("image").unwrap_or(node);
+        let software = self.record_software(name);
+        let Some((software, (image, ..))) = software.zip(container::broker_image(node)) else {
             return;
         };
         self.parsed.has_known_image = true;
-        if let Some((image, ..)) = container::broker_image(node)
-            && !self.context.is_software(&CUSTOM_CONFIG_CONTAINER)
-        {
+        let has_own_config = self.context.is_software(&CUSTOM_CONFIG_CONTAINER);
+        if !has_own_config {
             self.context.log_variables = image.log_layout().variables;
         }
 
-        let mount = container::mounted_config(node, &self.parsed.empty_volumes);
         if let Some(file) = node.get("env_file").or(node.get("envFrom")) {
             self.warn_external_config_file(file);
-        } else if mount.is_some() || self.context.is_software(&CUSTOM_CONFIG_CONTAINER) {
-            let at = (self.locate)(mount.unwrap_or(image));
-            self.parsed.mounted_config.get_or_insert(at);
-        } else if node.has_any(&["environment", "env"]) {
-            let section = self.context.layer.section;
-            self.parsed.containers.insert(section, (self.locate)(image));
-            self.add_defaults(image, software);
-        } else if !node.has_value(&["command", "entrypoint"]) {
-            self.add_defaults(image, software);
         }
+        match config_file::find(node, image, &self.parsed.empty_volumes) {
+            Some(ConfigFile::Read(mount)) => self.expect_config_file(mount),
+            Some(ConfigFile::Undecided(part)) => {
+                self.expect_config_file(part);
+                self.warn_uncertain(part, UncertainConfig::UndecidedConfigFile);
+            }
+            _ if has_own_config => self.expect_config_file(name),
+            _ if node.has_any(&["env_file", "envFrom"]) => {}
+            Some(ConfigFile::Ignored(mount)) => {
+                self.parsed
+                    .ignored_config
+                    .get_or_insert((self.locate)(mount));
+                self.configure_by_variables(name, software);
+            }
+            None if node.has_any(&["environment", "env"]) => {
+                self.configure_by_variables(name, software)
+            }
+            None if node.has_value(&["command", "entrypoint"]) => {}
+            None => self.add_defaults(name, software),
+        }
+    }
+
+    fn expect_config_file(&mut self, node: &Node) {
+        self.parsed
+            .mounted_config
+            .get_or_insert((self.locate)(node));
+    }
+
+    /// Records a container that has only its variables and the defaults of its `image`.
+    fn configure_by_variables(&mut self, image: &Node, software: &Software) {
+        let section = self.context.layer.section;
+        self.parsed.containers.insert(section, (self.locate)(image));
+        self.add_defaults(image, software);
     }
 
     /// Warns about a config file that is not in the input. The warning names min ISR as one setting

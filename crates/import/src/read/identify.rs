@@ -4,8 +4,11 @@
 //! CloudFormation define it. The same keys anywhere else are treated as the config of unknown
 //! software.
 
+use std::collections::BTreeSet;
+
 use highwater_core::kafka::release::Version;
 
+use super::config_file::{self, ConfigFile};
 use super::container;
 use super::image::Image;
 use super::release::leading_version;
@@ -154,7 +157,11 @@ fn identify_container(node: &Node) -> SoftwareMatch {
         return SoftwareMatch::Known(&known::PASS_THROUGH_RESOURCE);
     };
     if container::calls_kafka_server_start(node)
-        || (image == Image::Bitnami && container::config_mounts(node).next().is_some())
+        || (image == Image::Bitnami
+            && matches!(
+                config_file::find(node, image, &BTreeSet::new()),
+                Some(ConfigFile::Read(_))
+            ))
     {
         return SoftwareMatch::Known(&known::CUSTOM_CONFIG_CONTAINER);
     }

@@ -24,7 +24,7 @@ pub struct LogLayout {
     pub default: &'static str,
     /// The Dockerfile's `VOLUME` for data. The container runtime puts a temporary volume there
     /// unless a mount has exactly this path.
-    pub volume: Option<&'static str>,
+    pub volumes: &'static [&'static str],
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -81,6 +81,18 @@ impl Image {
         })
     }
 
+    /// The directories from which the image reads a user's `server.properties`. Confluent's images
+    /// start from a file that they generate.
+    pub fn config_directories(self) -> &'static [&'static str] {
+        match self {
+            Image::Apache | Image::ApacheNative => &["/mnt/shared/config"],
+            Image::Bitnami => &["/bitnami/kafka/config", "/opt/bitnami/kafka/config"],
+            Image::Debezium => &["/kafka/config"],
+            Image::Wurstmeister => &["/opt/kafka/config"],
+            Image::Confluent | Image::ConfluentLocal | Image::Strimzi => &[],
+        }
+    }
+
     /// Where the image keeps its log, according to the scripts in its [`Software::source`].
     pub fn log_layout(self) -> LogLayout {
         const DIRS: (&str, LogSetting) = ("KAFKA_LOG_DIRS", Dirs);
@@ -88,7 +100,7 @@ impl Image {
         const CONFLUENT: LogLayout = LogLayout {
             variables: &[DIRS, METADATA],
             default: "/var/lib/kafka/data",
-            volume: Some("/var/lib/kafka/data"),
+            volumes: &["/var/lib/kafka/data"],
         };
         const APACHE: LogLayout = LogLayout {
             variables: &[DIRS, ("KAFKA_LOG_DIR", Dir), METADATA],
@@ -99,7 +111,7 @@ impl Image {
         match self {
             Image::Apache => APACHE,
             Image::ApacheNative => LogLayout {
-                volume: None,
+                volumes: &[],
                 ..APACHE
             },
             Image::Bitnami => LogLayout {
@@ -110,7 +122,7 @@ impl Image {
                     ("KAFKA_CFG_METADATA_LOG_DIR", Metadata),
                 ],
                 default: "/bitnami/kafka/data",
-                volume: None,
+                volumes: &[],
             },
             Image::Confluent => CONFLUENT,
             Image::ConfluentLocal => LogLayout {
@@ -121,17 +133,17 @@ impl Image {
             Image::Debezium => LogLayout {
                 variables: &[("KAFKA_DATA", Dirs), METADATA],
                 default: "/kafka/data",
-                volume: Some("/kafka/data"),
+                volumes: &["/kafka/data"],
             },
             Image::Wurstmeister => LogLayout {
                 variables: &[DIRS],
                 default: "/kafka/kafka-logs-$HOSTNAME",
-                volume: Some("/kafka"),
+                volumes: &["/kafka"],
             },
             Image::Strimzi => LogLayout {
                 variables: &[],
                 default: "/var/lib/kafka/data",
-                volume: None,
+                volumes: &[],
             },
         }
     }

@@ -3,7 +3,7 @@
 //! Tools keep adding states, so a row must show one that is known to be healthy.
 
 mod cells;
-mod job;
+pub mod job;
 
 use std::num::NonZeroU32;
 
@@ -215,7 +215,7 @@ impl<'a> Row<'a> {
     }
 
     /// Reads a clean exit in a line without columns, as from `--format '{{.Names}} {{.Status}}'`.
-    /// [`super::outage`] finds the other exit codes.
+    /// [`super::termination`] finds the other exit codes.
     fn parse_unaligned_exit(line: &Line<'a>) -> Option<Row<'a>> {
         let start = line
             .text

@@ -4,6 +4,7 @@
 use super::fields::topic_name;
 use super::line::Line;
 use super::listing::ready_counts;
+use super::termination;
 use crate::nodes::NodeTrouble;
 use crate::parsed_input::ParsedInput;
 
@@ -24,8 +25,6 @@ const OUTAGE_PHRASES: [&str; 14] = [
     "(health: starting)",
     "(starting)",
 ];
-/// The text before a container's exit code, in Docker and in Compose 2 and 1.
-const EXIT_CODE_PREFIXES: [&str; 3] = ["Exited (", "exited (", "  Exit "];
 /// The states, as systemd prints them, of a unit that does not serve.
 const IDLE_UNIT_STATES: [&str; 5] = ["failed", "inactive", "dead", "activating", "deactivating"];
 const UNIT_LOAD_STATES: [&str; 5] = ["loaded", "not-found", "masked", "bad-setting", "error"];
@@ -37,7 +36,12 @@ const MAX_NAME_WORDS: usize = 3;
 const MAX_WRAPPED_LINES: usize = 4;
 
 pub fn read(lines: &[Line], parsed: &mut ParsedInput) {
-    if let Some(line) = without_listed_names(lines).find(|line| shows_idle_unit(line)) {
+    let has_ended = |line: &&Line| {
+        !line.is_comment()
+            && (shows_idle_unit(line)
+                || (!line.is_healthy_row && termination::is_reported(line.text)))
+    };
+    if let Some(line) = without_listed_names(lines).find(has_ended) {
         parsed.transcript.unnamed_outage.get_or_insert(line.at);
     }
 
@@ -78,7 +82,6 @@ fn shows_outage(text: &str) -> bool {
     let mut pairs = words.clone().zip(words.skip(1));
     OUTAGE_PHRASES.iter().any(|phrase| text.contains(phrase))
         || pairs.any(|(ready, status)| is_pod_in_trouble(ready, status))
-        || has_failure_exit_code(text)
         || is_unit_in_trouble(text)
         || says_not_running(text)
 }
@@ -110,14 +113,6 @@ fn without_listed_names<'s, 'a>(lines: &'s [Line<'a>]) -> impl Iterator<Item = &
     })
 }
 
-/// Exit code 0 does not count, because containers that only create topics end with it.
-fn has_failure_exit_code(text: &str) -> bool {
-    EXIT_CODE_PREFIXES
-        .iter()
-        .flat_map(|prefix| text.split(prefix).skip(1))
-        .any(|code| code.starts_with(|c| matches!(c, '1'..='9' | '-')))
-}
-
 /// Whether a line of `systemctl status` shows any state but the healthy one.
 fn is_unit_in_trouble(text: &str) -> bool {
     // A config may have a key of that name too.
@@ -143,7 +138,7 @@ fn shows_idle_unit(line: &Line) -> bool {
     let mut words = text.split_whitespace().skip_while(|it| !it.contains('.'));
     let is_row =
         words.any(|word| UNIT_LOAD_STATES.contains(&word)) && words.next().is_some_and(is_idle);
-    (is_answer || is_row) && !line.is_comment()
+    is_answer || is_row
 }
 
 /// Whether two words are the READY and STATUS columns of a pod that is not ready or is being

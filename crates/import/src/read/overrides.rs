@@ -5,8 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::mem::take;
 
 use super::compose::{broker_count, cluster_address, host_names, kafka_env_value, node_id, voters};
-use super::container;
 use super::tree::Node;
+use super::{container, zookeeper_image};
 use crate::entry::Scope;
 use crate::keys::{self, Owner};
 use crate::location::Location;
@@ -99,6 +99,7 @@ fn find_split_service(
         let service = ComposeService {
             runs_kafka: has_id
                 || has_broker_image(node)
+                || zookeeper_image::is_named(node)
                 || kafka_env_value(node, "PROCESS_ROLES").is_some(),
             has_image,
             has_id,

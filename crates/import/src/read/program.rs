@@ -8,10 +8,42 @@ const PASS_THROUGH_PROGRAMS: [&str; 7] = ["tee", "cat", "less", "more", "column"
 pub const SINK_PROGRAMS: [&str; 4] = ["pbcopy", "xclip", "clip", "highwater"];
 pub const FILTER_PROGRAMS: [&str; 7] = ["grep", "egrep", "rg", "head", "tail", "sed", "awk"];
 /// The programs, besides those above, whose arguments are text or file names rather than actions.
-pub const TEXT_PROGRAMS: [&str; 8] = ["echo", "cd", "ls", "vi", "vim", "man", "jq", "wc"];
+pub const TEXT_PROGRAMS: [&str; 9] = ["echo", "cd", "ls", "which", "vi", "vim", "man", "jq", "wc"];
 const SESSION_PROGRAMS: [&str; 12] = [
     "exit", "logout", "clear", "date", "sleep", "hostname", "export", "set", "unset", "alias",
-    "source", ".",
+    "pwd", "whoami",
+];
+/// The programs that print the names of files, among which may be scripts.
+pub const PATH_PROGRAMS: [&str; 3] = ["ls", "which", "pwd"];
+/// The programs that print nothing if they succeed.
+pub const SILENT_PROGRAMS: [&str; 5] = ["cd", "clear", "export", "sleep", "unset"];
+/// The programs that can stop a broker, and whose names no tool prints at the start of a line.
+pub const CONTROL_PROGRAMS: [&str; 18] = [
+    "sudo",
+    "ssh",
+    "docker",
+    "docker-compose",
+    "podman",
+    "podman-compose",
+    "kubectl",
+    "helm",
+    "systemctl",
+    "kill",
+    "pkill",
+    "killall",
+    "reboot",
+    "poweroff",
+    "iptables",
+    "source",
+    "kafka-server-stop",
+    "zookeeper-server-stop",
+];
+const HARMLESS_PROGRAMS: [&[&str]; 5] = [
+    &PASS_THROUGH_PROGRAMS,
+    &SINK_PROGRAMS,
+    &FILTER_PROGRAMS,
+    &TEXT_PROGRAMS,
+    &SESSION_PROGRAMS,
 ];
 const SHELLS: [&str; 5] = ["sh", "bash", "ash", "zsh", "fish"];
 const CONTAINER_TOOLS: [&str; 4] = ["docker", "docker-compose", "podman", "podman-compose"];
@@ -31,9 +63,9 @@ const CONTAINER_TOOL_OPTIONS: [&str; 10] = [
     "--context",
 ];
 
-/// Kafka's tools that only read, without the prefix `kafka-`.
-const READING_TOOLS: [&str; 6] = [
-    "console-consumer",
+/// Kafka's tools that only read, without the prefix `kafka-`. The console consumer is not one: it
+/// can create the topic that it asks for.
+const READING_TOOLS: [&str; 5] = [
     "dump-log",
     "get-offsets",
     "log-dirs",
@@ -239,14 +271,39 @@ pub fn opens_shell(statement: &str) -> bool {
     is_shell && !has_input
 }
 
+/// Whether a word is the name or the path of a program that this module knows, or of a script.
+pub fn is_known(word: &str) -> bool {
+    let program = word.rsplit('/').next().unwrap_or_default();
+    let is_tool = |tool| READING_TOOLS.contains(&tool) || ADMIN_TOOLS.contains(&tool);
+    word.starts_with("./")
+        || (word.contains('/') && word.ends_with(".sh"))
+        || ["kcat", "kafkacat"].contains(&program)
+        || kafka_tool(program).is_some_and(|tool| is_tool(tool) || program.ends_with(".sh"))
+        || HARMLESS_PROGRAMS.iter().any(|list| list.contains(&program))
+        || CONTROL_PROGRAMS.contains(&program)
+        || SHELLS.contains(&program)
+}
+
+/// Whether a command is the `logs` of Docker, Podman, Compose or `kubectl`.
+pub fn prints_logs(command: &str) -> bool {
+    match &unwrapped_words(command)[..] {
+        [_, arguments @ ..] if name(command) == "kubectl" => subcommand(arguments) == Some("logs"),
+        [_, arguments @ ..] if CONTAINER_TOOLS.contains(&name(command)) => {
+            container_action(arguments).first() == Some(&"logs")
+        }
+        _ => false,
+    }
+}
+
+/// The name of one of Kafka's tools: `topics` for `bin\kafka-topics.bat`.
+fn kafka_tool(program: &str) -> Option<&str> {
+    let name = program.trim_end_matches(".sh").trim_end_matches(".bat");
+    name.rsplit('\\').next()?.strip_prefix("kafka-")
+}
+
 /// Whether one of Kafka's tools only reads with these arguments.
 fn only_reads(program: &str, arguments: &[&str]) -> bool {
-    let name = program.trim_end_matches(".sh").trim_end_matches(".bat");
-    let Some(tool) = name
-        .rsplit('\\')
-        .next()
-        .and_then(|it| it.strip_prefix("kafka-"))
-    else {
+    let Some(tool) = kafka_tool(program) else {
         return false;
     };
 
@@ -259,15 +316,6 @@ fn only_reads(program: &str, arguments: &[&str]) -> bool {
 
 /// Whether a command that is not a Kafka query is known to leave the cluster as it is.
 pub fn is_harmless(command: &str) -> bool {
-    let lists: [&[&str]; 6] = [
-        &PASS_THROUGH_PROGRAMS,
-        &SINK_PROGRAMS,
-        &FILTER_PROGRAMS,
-        &TEXT_PROGRAMS,
-        &SESSION_PROGRAMS,
-        &SHELL_KEYWORDS,
-    ];
-
     let words = unwrapped_words(command);
     let Some((first, arguments)) = words.split_first() else {
         return true;
@@ -275,6 +323,7 @@ pub fn is_harmless(command: &str) -> bool {
     match name(command) {
         _ if first.starts_with('#') || is_assignment(first) => true,
         _ if first.contains('=') => false,
+        _ if prints_logs(command) => true,
         "kubectl" => subcommand(arguments) == Some("get"),
         program if CONTAINER_TOOLS.contains(&program) => {
             // Another format may show a container's trouble in words that the import does not know.
@@ -286,7 +335,9 @@ pub fn is_harmless(command: &str) -> bool {
             None | Some("status" | "is-active" | "list-units")
         ),
         program => {
-            lists.iter().any(|list| list.contains(&program)) || only_reads(program, arguments)
+            HARMLESS_PROGRAMS.iter().any(|list| list.contains(&program))
+                || SHELL_KEYWORDS.contains(&program)
+                || only_reads(program, arguments)
         }
     }
 }

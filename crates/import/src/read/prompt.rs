@@ -4,6 +4,8 @@
 
 use std::collections::BTreeSet;
 
+use super::program::CONTROL_PROGRAMS;
+
 const MAX_PROMPT_CHARACTERS: usize = 120;
 /// The characters that end a prompt. Normalizing has turned `»` into `"`, and the last is
 /// Powerline's arrow.
@@ -251,16 +253,6 @@ fn is_directory(text: &str) -> bool {
 /// can only rule out "safe".
 pub fn obvious_command(line: &str) -> Option<&str> {
     let command = line.strip_prefix("# ").unwrap_or(line);
-    let (program, _) = command.split_once(' ')?;
-    let is_obvious = [
-        "sudo",
-        "ssh",
-        "docker",
-        "kubectl",
-        "systemctl",
-        "kill",
-        "pkill",
-    ]
-    .contains(&program);
-    is_obvious.then_some(command)
+    let program = command.split(' ').next()?;
+    CONTROL_PROGRAMS.contains(&program).then_some(command)
 }

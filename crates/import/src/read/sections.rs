@@ -93,12 +93,15 @@ fn record_unknown_software(parsed: &mut ParsedInput) {
     {
         parsed.warn(at, Problem::MountedConfig);
     }
+    if let Some(at) = parsed.ignored_config {
+        let is_in_input = !parsed.broker_files.is_empty();
+        parsed.warn(at, Problem::IgnoredConfig { is_in_input });
+    }
 }
 
-/// Accounts for a dedicated controller or a container that omits `name` while another node sets it,
-/// by adding Kafka's default of
-/// 1. A `KRaftController` resource's default is unknown, so an omission there marks the setting as
-///    unread.
+/// Accounts for a dedicated controller or a container that omits `name` while another node or a
+/// file sets it, by adding Kafka's default of 1. A `KRaftController` resource's default is unknown,
+/// so an omission there marks the setting as unread.
 fn add_default_where_omitted(name: &'static str, parsed: &mut ParsedInput) {
     let stated = parsed
         .entries
@@ -122,10 +125,8 @@ fn add_default_where_omitted(name: &'static str, parsed: &mut ParsedInput) {
         return;
     }
 
-    let containers = || parsed.containers.iter();
-    if containers().any(|(section, _)| stating.contains(section))
-        && let Some((_, &at)) = containers().find(|(section, _)| !stating.contains(section))
-    {
+    let mut containers = parsed.containers.iter();
+    if let Some((_, &at)) = containers.find(|(section, _)| !stating.contains(section)) {
         parsed.add_kafka_default(at, name, "1");
     }
 }

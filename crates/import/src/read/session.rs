@@ -6,7 +6,9 @@
 use std::collections::BTreeSet;
 use std::num::NonZeroU32;
 
+use super::continuation::{self, Continuation};
 use super::line::Line;
+use super::program::{PATH_PROGRAMS, SILENT_PROGRAMS};
 use super::prompt::{self, OwnPrompts};
 use super::shell::{self, Statement};
 use crate::answer::Reason;
@@ -40,7 +42,6 @@ const OUTPUT_MARKERS: [(&str, OutputKind); 17] = [
 
 struct Command {
     at: Location,
-    has_prompt: bool,
     /// The command line without its prompt, joined with its continuations.
     text: String,
     line_count: usize,
@@ -51,6 +52,17 @@ struct Command {
 }
 
 impl Command {
+    /// Whether it prints only the cluster's state, if anything.
+    fn has_known_output(&self) -> bool {
+        let is_known = |it: &Statement| it.output_kind().is_some() || it.runs(&SILENT_PROGRAMS);
+        shell::statements(&self.text).iter().all(is_known)
+    }
+
+    fn may_print_paths(&self) -> bool {
+        let prints_paths = |it: &Statement| it.runs(&PATH_PROGRAMS) || it.reads_file();
+        self.is_typed && shell::statements(&self.text).iter().any(prints_paths)
+    }
+
     /// Whether it is like `echo $?`, and printed a status other than 0.
     fn prints_failed_exit_status(&self) -> bool {
         self.text.contains("$?") && self.number.is_some()
@@ -64,20 +76,12 @@ struct Terminal {
     /// The indentation of commands without a prompt. `None` if the text has no tool output.
     margin: Option<usize>,
     prompts: OwnPrompts,
-    /// Whether the last command had a prompt. A script's name below it is then output, as from
-    /// `ls`.
-    follows_prompt: bool,
+    /// Whether the last command may print the name of a script, as `ls` and `cat` do.
+    expects_paths: bool,
+    /// A line without a prompt that was pasted together with the last command.
+    pasted_command: Option<Location>,
     /// Whether a leading `>` is a prompt, because the output is not quoted with it.
     has_angle_prompt: bool,
-}
-
-/// How a line continues the command above it.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Continuation {
-    /// The line break stands for a space.
-    NextWord,
-    /// The terminal wrapped the command in the middle of a word.
-    SameWord,
 }
 
 /// A command and the output below it.
@@ -158,7 +162,8 @@ impl Terminal {
             width,
             margin: None,
             prompts: OwnPrompts::default(),
-            follows_prompt: false,
+            expects_paths: false,
+            pasted_command: None,
             has_angle_prompt: false,
         };
 
@@ -183,10 +188,19 @@ impl Terminal {
     /// Reads from the first line up to the next command.
     fn next_exchange(&mut self, lines: &[Line]) -> Exchange {
         let command = self.command(lines);
-        self.follows_prompt = command.as_ref().is_some_and(|command| command.has_prompt);
-
         let command_length = command.as_ref().map_or(0, |command| command.line_count);
         let below = &lines[command_length..];
+
+        self.expects_paths = command.as_ref().is_some_and(Command::may_print_paths);
+        self.pasted_command = below
+            .first()
+            .filter(|line| {
+                command
+                    .as_ref()
+                    .is_some_and(|it| self.is_pasted_with(it, line))
+            })
+            .map(|line| line.at);
+
         let output_length = below
             .iter()
             .take_while(|line| !self.starts_command(line))
@@ -197,6 +211,16 @@ impl Terminal {
             shown: kinds_shown(&below[..output_length]),
             line_count: command_length + output_length,
         }
+    }
+
+    /// Whether the line directly below a command is a further command, because it cannot be that
+    /// command's output.
+    fn is_pasted_with(&self, command: &Command, line: &Line) -> bool {
+        command.is_typed
+            && Some(line.indent()) == self.margin
+            && continuation::may_be_command(line.text)
+            && kind_shown(line).is_none()
+            && command.has_known_output()
     }
 
     /// Finds the prompts before any command is read, because a kill may precede the first Kafka
@@ -252,6 +276,7 @@ impl Terminal {
             .or(prompt::strip_common(text))
             .or(after_angle)
             .or(obvious)
+            .or((self.pasted_command == Some(line.at)).then_some(text))
     }
 
     fn starts_command(&self, line: &Line) -> bool {
@@ -268,7 +293,7 @@ impl Terminal {
     }
 
     fn runs_script(&self, line: &Line) -> bool {
-        !self.follows_prompt
+        (!self.expects_paths || line.text.starts_with("./"))
             && Some(line.indent()) == self.margin
             && prompt::starts_with_script(line.text)
     }
@@ -285,11 +310,10 @@ impl Terminal {
         let first = lines.first().filter(|line| self.starts_command(line))?;
         let after_prompt = self.strip_prompt(first);
         let mut text = after_prompt.unwrap_or(first.text).to_owned();
-        let prompt = first.text.strip_suffix(&text).unwrap_or_default().trim();
 
         let mut line_count = 1;
         while let [previous, next, ..] = &lines[line_count - 1..]
-            && let Some(continuation) = self.continuation(previous, next, after_prompt.is_some())
+            && let Some(continuation) = self.continuation(previous, next)
         {
             if continuation == Continuation::NextWord {
                 text.truncate(text.trim_end().trim_end_matches(['\\', '`', '^']).len());
@@ -305,7 +329,6 @@ impl Terminal {
         let mut below = lines[1..].iter().take(line_count);
         Some(Command {
             at: first.at,
-            has_prompt: !prompt.is_empty(),
             text,
             line_count,
             is_typed: after_prompt.is_some() || is_bare,
@@ -313,37 +336,19 @@ impl Terminal {
         })
     }
 
-    /// How `next` continues the command on `previous`, if it does. `has_prompt` is whether that
-    /// command has one.
-    fn continuation(&self, previous: &Line, next: &Line, has_prompt: bool) -> Option<Continuation> {
-        let before = previous.text.trim_end();
-        let after = next.text.trim();
-        if after.is_empty() {
-            return None;
-        }
-
-        if is_unfinished(before) {
+    /// How `next` continues the command on `previous`, if it does.
+    fn continuation(&self, previous: &Line, next: &Line) -> Option<Continuation> {
+        if next.text.trim().is_empty() {
+            None
+        } else if continuation::is_unfinished(previous.text) {
             // A shell also prints `>` before the rest of an unfinished command.
             let is_new_command = self.strip_prompt(next).is_some() && !next.is_quoted;
-            return (!is_new_command).then_some(Continuation::NextWord);
+            (!is_new_command).then_some(Continuation::NextWord)
+        } else if self.is_output_or_new_command(next) {
+            None
+        } else {
+            continuation::wrapped(previous.text, next.text, self.width)
         }
-        if self.is_output_or_new_command(next) {
-            return None;
-        }
-
-        // After a dash, `describe` is the rest of a wrapped `--describe`.
-        let is_subcommand = after == "describe" && !before.ends_with('-');
-        if is_subcommand || after.starts_with("--") || after.starts_with('|') {
-            return Some(Continuation::NextWord);
-        }
-
-        let is_wrapped = previous.text.len() == self.width;
-        if is_wrapped && !shell::breaks_between_words(before, after) {
-            return Some(Continuation::SameWord);
-        }
-
-        let has_arguments = after.contains(" --") || after.contains(" | ");
-        (is_wrapped || (has_prompt && has_arguments)).then_some(Continuation::NextWord)
     }
 
     fn is_output_or_new_command(&self, line: &Line) -> bool {
@@ -359,13 +364,6 @@ impl Terminal {
         !prompt::marked_starts(text).is_empty()
             && (self.is_kafka_command(text, line.indent()) || is_query(text))
     }
-}
-
-/// Whether a command must go on after this line, in a Unix shell, PowerShell or `cmd`.
-fn is_unfinished(line: &str) -> bool {
-    ["\\", "|", "&&", " `", " ^", "--bootstrap-server"]
-        .iter()
-        .any(|end| line.ends_with(end))
 }
 
 /// Records what a command hides or changes. Returns whether it was typed and only asks for the

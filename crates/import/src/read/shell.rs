@@ -128,7 +128,7 @@ impl<'a> Statement<'a> {
     /// The state that the statement asks for.
     pub fn output_kind(&self) -> Option<OutputKind> {
         let asks_quorum = |option| self.has(option) && self.mentions(&["describe"]);
-        if self.has("--help") || TEXT_PROGRAMS.contains(&program::name(self.text)) {
+        if self.has("--help") || self.runs(&TEXT_PROGRAMS) {
             None
         } else if asks_quorum("--replication") {
             Some(OutputKind::Replication)
@@ -190,7 +190,14 @@ impl<'a> Statement<'a> {
 
     /// Whether it may print saved output, as `cat` does.
     pub fn reads_file(&self) -> bool {
-        keeps_every_line(self.text) || FILTER_PROGRAMS.contains(&program::name(self.text))
+        keeps_every_line(self.text)
+            || self.runs(&FILTER_PROGRAMS)
+            || program::prints_logs(self.text)
+    }
+
+    /// Whether its first program is one of `programs`.
+    pub fn runs(&self, programs: &[&str]) -> bool {
+        programs.contains(&program::name(self.text))
     }
 
     /// The changes that its programs may make to the cluster.

@@ -24,6 +24,38 @@ const BITNAMI_KEY_MIN_RELEASES: [(&str, Version); 3] = [
     ("overrideConfiguration", Version::V4_0),
 ];
 
+/// The words that mark a part of a deployment without a Kafka setting, a node or a volume, as in
+/// `podAnnotations` or `livenessProbe`.
+const UNRELATED_WORDS: [&str; 18] = [
+    "affinity",
+    "annotations",
+    "healthcheck",
+    "jvm",
+    "labels",
+    "logging",
+    "metrics",
+    "pdb",
+    "ports",
+    "probe",
+    "rbac",
+    "resources",
+    "security",
+    "selector",
+    "service",
+    "tolerations",
+    "topology",
+    "ulimits",
+];
+/// The keys with a single value that decides the nodes or their storage.
+const DEPLOYMENT_KEYS: [&str; 6] = [
+    "enabled",
+    "image",
+    "logsDirs",
+    "mountPath",
+    "replicaCount",
+    "replicas",
+];
+
 /// Finds a value in `map` that may not take effect, and returns it with the reason. `path` is the
 /// map's dotted path. Always `None` if the context's software is unknown, [`KAFKA`],
 /// [`PASS_THROUGH_RESOURCE`] or [`TOOLS`].
@@ -43,7 +75,7 @@ pub fn find<'a>(
     if let Some(value) = find_wrong_type(map, path, context) {
         return Some((value, UncertainConfig::WrongType));
     }
-    if let Some(value) = find_repeated_key(map, context) {
+    if let Some(value) = find_repeated_key(map, path, context) {
         return Some((value, UncertainConfig::CompetingKeys));
     }
 
@@ -85,7 +117,7 @@ fn find_wrong_type<'a>(map: &'a Node, path: &str, context: &Context) -> Option<&
 
 /// Finds the second value of a repeated YAML key that may hold config. A YAML parser would discard
 /// the first value or reject the file. Terraform is exempt, because it repeats blocks on purpose.
-fn find_repeated_key<'a>(map: &'a Node, context: &Context) -> Option<&'a Node> {
+fn find_repeated_key<'a>(map: &'a Node, path: &str, context: &Context) -> Option<&'a Node> {
     if context.format != Format::Yaml {
         return None;
     }
@@ -93,9 +125,23 @@ fn find_repeated_key<'a>(map: &'a Node, context: &Context) -> Option<&'a Node> {
     let mut seen = BTreeSet::new();
     map.entries()
         .iter()
-        .filter(|(key, value)| value.scalar().is_none() || key_may_hold_config(key))
-        .find(|(key, _)| !seen.insert(key))
+        .filter(|(key, value)| {
+            value.scalar().is_none()
+                || key_may_hold_config(key)
+                || DEPLOYMENT_KEYS.contains(&&**key)
+        })
+        .find(|(key, _)| {
+            !seen.insert(key)
+                && !is_unrelated(&join_dotted(
+                    &context.key_path_from_root(path),
+                    &keys::dotted(key),
+                ))
+        })
         .map(|(_, value)| value)
+}
+
+fn is_unrelated(path: &str) -> bool {
+    path.split('.').any(|word| UNRELATED_WORDS.contains(&word))
 }
 
 /// The status of a Kubernetes resource, if it shows that the running state may differ from the

@@ -98,10 +98,15 @@ pub fn advice_for_reason(text: &Text, report: &ImportReport, reason: &Reason) ->
             say!(text, ImportNextLogDirectory, name),
             say!(text, ImportNextMoveLog),
         ]),
-        Reason::Hazard(Problem::HiddenMount(path)) => text.sentences([
-            say!(text, ImportNextExactMount, name = path),
-            say!(text, ImportNextMoveLog),
-        ]),
+        Reason::Hazard(Problem::HiddenMount(path) | Problem::ZooKeeperOutsideVolume(path)) => text
+            .sentences([
+                say!(text, ImportNextExactMount, name = path),
+                say!(text, ImportNextMoveLog),
+            ]),
+        Reason::Hazard(Problem::UnfitVolume(_)) => say!(text, ImportNextDurableVolume),
+        Reason::Hazard(Problem::StandaloneZooKeeper(name)) => {
+            say!(text, ImportNextServerList, name)
+        }
         Reason::Hazard(Problem::EphemeralZooKeeper) => say!(text, ImportNextZooKeeperStorage),
         Reason::Hazard(Problem::FragileEnsemble(_)) => say!(text, ImportNextEnsemble),
         Reason::Unchecked(Problem::UncheckedStorage) => say!(text, ImportNextShowStorage),

@@ -1,5 +1,7 @@
 //! The answer in words, with its reasons and premises.
 
+use std::collections::BTreeSet;
+
 use highwater_i18n::{Text, kafka_names, say};
 
 use super::location::format_location;
@@ -25,6 +27,9 @@ pub fn answer_label(text: &Text, report: &ImportReport, answer: ImportAnswer) ->
     match answer {
         ImportAnswer::Risk => Some(say!(text, ImportAnswerRisk)),
         ImportAnswer::Unknown => Some(say!(text, ImportAnswerUnknown)),
+        ImportAnswer::Safe if filtered_topics(text, report).is_some() => {
+            Some(say!(text, ImportAnswerSafeTopics))
+        }
         ImportAnswer::Safe => report
             .has_partitions()
             .then(|| say!(text, ImportAnswerSafe)),
@@ -35,9 +40,30 @@ pub fn answer_label(text: &Text, report: &ImportReport, answer: ImportAnswer) ->
 pub fn headline(text: &Text, report: &ImportReport) -> String {
     match report.assessment.reasons.first() {
         Some(first) => describe_reason_with_location(text, report, first),
+        None if let Some(names) = filtered_topics(text, report) => {
+            say!(text, ImportHeadSomeTopics, names)
+        }
         None if report.has_partitions() => say!(text, ImportHeadHealthy),
         None => say!(text, ImportHeadFiles),
     }
+}
+
+/// The described topics, if a command such as `--describe --topic orders` left out the others.
+fn filtered_topics(text: &Text, report: &ImportReport) -> Option<String> {
+    let mut doubts = report.cluster.doubts_about_stop.iter();
+    if !doubts.any(|it| matches!(it, Reason::Filtered(_))) || !report.has_partitions() {
+        return None;
+    }
+
+    let described = described_partitions(&report.findings);
+    let topics: BTreeSet<_> = described.map(|(_, it)| &it.partition.topic).collect();
+    Some(some_names(text, topics.into_iter().cloned()))
+}
+
+/// Says why the effects of a broker's outage are not fully known, if they are not.
+pub fn describe_doubt_about_outages(text: &Text, report: &ImportReport) -> Option<String> {
+    let reason = describe_reason(text, report, &report.doubt_about_outages()?);
+    Some(text.sentences([reason, say!(text, ImportOutagesUnknown)]))
 }
 
 /// The assumptions behind the headline "No risk found in these files." `None` if the report has

@@ -6,7 +6,7 @@ use highwater_i18n::{Text, kafka_names, say};
 use super::location::line;
 use crate::keys;
 use crate::limit::InputLimit;
-use crate::problem::{Problem, UncertainConfig};
+use crate::problem::{Problem, UncertainConfig, VolumeFault};
 use crate::source::{ImportError, MAX_BYTES};
 
 /// Explains why nothing could be imported.
@@ -92,6 +92,17 @@ pub fn problem(text: &Text, problem: &Problem) -> String {
         Problem::InvalidSyntax => say!(text, ImportInvalidSyntax),
         Problem::EphemeralStorage => say!(text, ImportEphemeralStorage),
         Problem::EphemeralZooKeeper => say!(text, ImportEphemeralZooKeeper),
+        Problem::ZooKeeperOutsideVolume(path) => {
+            say!(text, ImportZooKeeperOutsideVolume, name = path)
+        }
+        Problem::StandaloneZooKeeper(name) => say!(text, ImportStandaloneZooKeeper, name),
+        Problem::UnfitVolume(VolumeFault::Anonymous) => say!(text, ImportAnonymousVolume),
+        Problem::UnfitVolume(VolumeFault::ReadOnly) => say!(text, ImportReadOnlyVolume),
+        Problem::UnfitVolume(VolumeFault::TemporaryHostDirectory) => {
+            say!(text, ImportTemporaryHostDirectory)
+        }
+        Problem::TooManyConfigs(max) => say!(text, ImportTooManyConfigs, max),
+        Problem::IgnoredConfig { .. } => say!(text, ImportIgnoredConfig),
         Problem::NoDataVolume => say!(text, ImportNoDataVolume),
         Problem::UncheckedStorage => say!(text, ImportStorageUnchecked),
         Problem::UnusedLogDirectory => say!(text, ImportUnusedLogDirectory),
@@ -130,6 +141,8 @@ fn uncertain_config_message(text: &Text, kind: UncertainConfig) -> String {
         UncertainConfig::OwnQuorum => say!(text, ImportFormOwnQuorum),
         UncertainConfig::UnmergedService => say!(text, ImportFormUnmerged),
         UncertainConfig::OptionalService => say!(text, ImportFormOptional),
+        UncertainConfig::UndecidedConfigFile => say!(text, ImportFormUndecidedConfig),
+        UncertainConfig::UndecidedEnsemble => say!(text, ImportFormUndecidedEnsemble),
         UncertainConfig::MissingHosts => say!(text, ImportFormMissingHosts),
         UncertainConfig::MissingNodePool => say!(text, ImportFormNoNodePool),
         UncertainConfig::MissingControllerPool => say!(text, ImportFormNoControllerPool),

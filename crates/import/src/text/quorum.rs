@@ -79,7 +79,8 @@ pub(super) fn advice_for_quorum(text: &Text, quorum: &Quorum) -> String {
 pub fn describe_majority_without_broker(text: &Text, majority: Majority) -> Option<String> {
     match majority {
         Majority::Lost => Some(say!(text, ImpactNoMajority)),
-        Majority::InDoubt | Majority::Uncounted => Some(say!(text, ImpactMajorityInDoubt)),
+        Majority::InDoubt => Some(say!(text, ImpactMajorityInDoubt)),
+        Majority::Uncounted => Some(say!(text, ImpactMajorityUnchecked)),
         Majority::Kept => None,
     }
 }

@@ -232,8 +232,7 @@ pub fn describe_zone_tolerance(text: &Text, report: &ImportReport) -> String {
         .findings
         .iter()
         .any(|finding| finding.status <= Status::BelowMinIsr);
-    let cluster = &report.cluster;
-    let is_in_doubt = cluster.has_suspect_host || !cluster.doubts.is_empty();
+    let is_in_doubt = report.cluster.has_suspect_host || report.doubt_about_outages().is_some();
 
     if !without_rack.is_empty() {
         say!(

@@ -231,6 +231,31 @@ fn edits_respect_their_target() {
 }
 
 #[test]
+fn a_correction_does_not_spread_to_a_topic_that_is_added_later() {
+    let topic = |name, isr| {
+        format!(
+            "Topic: {name} PartitionCount: 1 ReplicationFactor: 3 Configs: min.insync.replicas=2\n\
+             Topic: {name} Partition: 0 Leader: 1 Replicas: 1,2,3 Isr: {isr}\n"
+        )
+    };
+    let payments = topic("payments", "1,2,3");
+    let settings = import(&payments).settings;
+    let row = settings.iter().find(|row| row.topics == ["payments"]);
+    let edits = [row.expect("its min ISR").correction("1")];
+
+    let report = try_import(&(payments + &topic("orders", "1,2")), &edits).expect("a report");
+    let rows = report.settings.iter().filter(|row| !row.topics.is_empty());
+    let rows: Vec<_> = rows
+        .map(|row| format!("{:?}={}", row.topics, row.value))
+        .collect();
+    assert_eq!(rows, [r#"["orders"]=2"#, r#"["payments"]=1"#]);
+    assert_eq!(
+        report.findings[1].status,
+        highwater_import::Status::OneFailureAway
+    );
+}
+
+#[test]
 fn more_partitions_need_no_more_simulations() {
     let cluster = |count: usize| {
         let line = |n: usize| {

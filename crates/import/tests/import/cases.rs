@@ -96,10 +96,16 @@ fn mismatch(case: &str, text: Option<&str>) -> Option<String> {
     (!is_right).then(|| format!("{case} {text:?}: {}", found.join(" ")))
 }
 
+/// Checks a text as it is, and as Windows saves it.
+fn mismatch_in_any_form(case: &str, text: &str) -> Option<String> {
+    let windows = format!("\u{feff}{}", text.replace('\n', "\r\n"));
+    mismatch(case, Some(text)).or_else(|| mismatch(case, Some(&windows)))
+}
+
 /// Asserts a case in the notation of `expected.txt`, with `text` as its first source.
 #[track_caller]
 pub fn check(case: &str, text: &str) {
-    assert_eq!(mismatch(case, Some(text)), None);
+    assert_eq!(mismatch_in_any_form(case, text), None);
 }
 
 #[test]
@@ -117,7 +123,7 @@ fn snippets_get_their_answers() {
         .split("===")
         .filter_map(|snippet| snippet.split_once('\n'));
     let wrong: Vec<_> = cases
-        .filter_map(|(case, text)| mismatch(case, Some(text)))
+        .filter_map(|(case, text)| mismatch_in_any_form(case, text))
         .collect();
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
@@ -134,9 +140,9 @@ fn terminal_sessions_get_their_answers() {
     for (title, text) in parts {
         if title.contains('|') {
             let fill = |text: String, (name, output): &(&str, &str)| text.replace(name, output);
-            wrong.extend(mismatch(
+            wrong.extend(mismatch_in_any_form(
                 title,
-                Some(&outputs.iter().fold(format!("{text}\n"), fill)),
+                &outputs.iter().fold(format!("{text}\n"), fill),
             ));
         } else {
             outputs.push((title.trim(), text));
@@ -230,6 +236,25 @@ pub fn lines_of_reasons(text: &str) -> Vec<usize> {
             .ok()
     })
     .collect()
+}
+
+#[test]
+fn filtered_output_names_its_topics_and_leaves_outages_unknown() {
+    let text = &Text::english();
+    let filtered = import(&read("alias-topic.txt"));
+    let topic = &filtered.findings[0].partition.topic;
+    assert_eq!(
+        words::headline(text, &filtered),
+        format!(
+            "Every partition of {topic} stays available if one broker fails. Other topics were not read."
+        )
+    );
+    let doubt = words::describe_doubt_about_outages(text, &filtered);
+    assert!(doubt.is_some_and(|it| it.contains("only some topics")));
+    assert_eq!(
+        import(&read("healthy-describe.txt")).doubt_about_outages(),
+        None
+    );
 }
 
 #[test]

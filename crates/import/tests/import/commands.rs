@@ -100,7 +100,8 @@ const HARMLESS: &[&str] = &[
     "/usr/bin/tail -1 server.log",
     "kubectl get pods",
     "systemctl status kafka",
-    "source env.sh",
+    "pwd",
+    "docker logs kafka-1",
     "BS=kafka-1:9092",
     "kafka-topics.sh --bootstrap-server kafka-1:9092 --list",
 ];
@@ -116,6 +117,7 @@ const UNKNOWN: &[&str] = &[
     "systemctl mask --now kafka",
     "rm -r /data",
     "bash roll.sh",
+    "source env.sh",
     "date=today ./roll.sh",
     "./roll.sh --help",
     "kafka-topics.sh --bootstrap-server kafka-1:9092 --delete --topic orders",
@@ -161,6 +163,36 @@ fn the_first_query_does_not_continue_the_command_above_it() {
             let above = wrapper.replace("{}", "ls /data");
             let paste = [format!("{prompt}{above}\n{prompt}{query}\n{output}")];
             assert_eq!(are_safe(&paste), [true; 2], "{}", paste[0]);
+        }
+    }
+}
+
+#[test]
+fn each_of_two_commands_that_were_pasted_at_once_counts() {
+    let (query, output) = TOPICS;
+    // The first query is the paste's longest line, as a wrapped one would be.
+    let long = format!("{query} --command-config /etc/kafka/secrets/production/admin.properties");
+    for query in [long.as_str(), query] {
+        for (command, is_safe) in [
+            ("docker kill kafka-3", false),
+            ("podman stop kafka-3", false),
+            ("virsh destroy kafka-3", false),
+            ("./roll 3", false),
+            ("bin/kafka-server-stop.sh", false),
+            ("reboot", false),
+            ("date", true),
+        ] {
+            for paste in [
+                format!("$ {command}\n{query}\n{output}"),
+                format!("$ {query}\n{command}\n{output}"),
+                format!("$ cd /opt/kafka\n{command}\n{query}\n{output}"),
+            ] {
+                assert_eq!(
+                    are_safe(std::slice::from_ref(&paste)),
+                    [is_safe; 2],
+                    "{paste}"
+                );
+            }
         }
     }
 }
@@ -276,6 +308,11 @@ fn a_later_description_excuses_no_command() {
         "MODE=\"ls -l\" ./roll.sh",
         "RESULT=$(docker rm -f kafka-3)",
         "source <(curl -s example/roll)",
+        "source ~/.kafka-env",
+        ". ./env.sh",
+        "docker exec kafka-1 kafka-console-consumer --bootstrap-server a:9092 --topic a",
+        "docker compose -p logs down",
+        "kubectl delete pod logs",
         // These shells are not interactive.
         "echo reboot | ssh kafka-3",
         "cat roll.txt | sudo bash",
@@ -299,8 +336,10 @@ fn shells_assignments_and_kafkas_reading_commands_are_harmless() {
         "docker exec -it kafka-1 /bin/bash",
         "docker compose exec -u root kafka-1 sh",
         "kubectl -n kafka exec -it kafka-0 -- bash -l",
-        "source ~/.kafka-env",
-        ". ./env.sh",
+        "whoami",
+        "which kafka-broker-api-versions.sh\n/opt/kafka/bin/kafka-broker-api-versions.sh",
+        "docker compose -f prod.yml logs --tail 5 kafka-1",
+        "kubectl -n kafka logs kafka-0",
         "set -o pipefail",
         // The output below the longest line may be taken for its wrapped end.
         "kubectl -n production exec shop-kafka-0 -c kafka -- bin/kafka-topics.sh --bootstrap-server a:9092 --list\norders",

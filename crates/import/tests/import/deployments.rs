@@ -316,7 +316,7 @@ fn compose_files_with_one_broker_each_must_show_enough_hosts() {
         Source {
         name: format!("host{id}.yml"),
         text: format!(
-            "services:\n  kafka{id}:\n    image: confluentinc/cp-kafka:7.6.0\n    volumes: [/var/lib/kafka/data]\n    environment: \
+            "services:\n  kafka{id}:\n    image: confluentinc/cp-kafka:7.6.0\n    volumes: ['data{id}:/var/lib/kafka/data']\n    environment: \
              {{KAFKA_BROKER_ID: {id}, KAFKA_DEFAULT_REPLICATION_FACTOR: 3, KAFKA_MIN_INSYNC_REPLICAS: 2}}\n"
         ).into(),
     }

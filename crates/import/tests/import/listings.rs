@@ -135,6 +135,38 @@ fn pods_and_services_must_be_running() {
 }
 
 #[test]
+fn a_line_which_says_that_a_node_ended_counts_wherever_it_is() {
+    for line in [
+        "kafka-3 exited with code 137",
+        "shop-kafka-3-1 exited with code 0",
+        " ✔ Container shop-kafka-3-1  Stopped      1.2s",
+        "Killing shop_kafka_3 ... done",
+        "[1]+  Killed                  java kafka.Kafka",
+        "Jan 05 10:01:02 k3 systemd[1]: kafka.service: Main process exited, code=killed, status=9/KILL",
+        "[8812.1] Out of memory: Killed process 4242 (java)",
+        "[2026-03-01 03:12:44,101] INFO [BrokerServer id=3] shut down completed (kafka.server.BrokerServer)",
+        "[2026-03-01 03:12:44,101] INFO Terminating process due to signal SIGTERM",
+        "broker 3 was killed a moment ago",
+    ] {
+        let (line, description) = (format!("{line}\n"), described());
+        check(IN_TROUBLE, &format!("{line}{description}"));
+        check(IN_TROUBLE, &format!("{description}{line}"));
+        check(&format!("healthy-describe.txt {IN_TROUBLE}"), &line);
+    }
+
+    for line in [
+        "shop-kafka-init-1 exited with code 0",
+        "[2026-03-01 03:12:44,101] INFO [ReplicaFetcher replicaId=1, leaderId=2] Shutting down (kafka.server.ReplicaFetcherThread)",
+        "$ docker logs kafka-1 | grep killed",
+        "Can we shut down broker 2?",
+        "# The broker is stopped for upgrades",
+        "controlled.shutdown.enable=true",
+    ] {
+        check(SAFE, &format!("{line}\n{}", described()));
+    }
+}
+
+#[test]
 fn a_listed_name_is_no_state() {
     const LIST: &str = "$ kafka-topics.sh --bootstrap-server localhost:9092 --list";
     for (session, case) in [

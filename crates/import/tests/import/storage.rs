@@ -8,6 +8,9 @@ use crate::support::{document, import};
 
 const PASSES: &str = "| Safe | no-warnings";
 const EPHEMERAL: &str = "| Risk | EphemeralStorage";
+const ANONYMOUS: &str = "| Risk | UnfitVolume(Anonymous)";
+const READ_ONLY: &str = "| Risk | UnfitVolume(ReadOnly)";
+const TEMPORARY: &str = "| Risk | UnfitVolume(TemporaryHostDirectory)";
 const NO_VOLUME: &str = "| Risk | NoDataVolume";
 const UNCHECKED: &str = "| Unknown | Unchecked(UncheckedStorage)";
 const UNUSED: &str = "| Unknown | Unchecked(UnusedLogDirectory)";
@@ -64,7 +67,7 @@ fn an_explicit_log_directory_must_be_on_a_data_volume() {
         ("'./kafka.dN:/data/:rw,z'", "/data/log", PASSES),
         ("'aN:/a', 'bN:/b'", "/a/log, /b/log", PASSES),
         ("'${ROOT:-./data}/N:/data'", "${LOG:-/data/log}", PASSES),
-        ("'/data'", "/data", PASSES),
+        ("'/data'", "/data", ANONYMOUS),
         ("'dN:/data'", "${LOG}", UNCHECKED),
         ("'dN:/data'", "/log/$$HOST", OUTSIDE),
         ("'dN:/data'", "/data2", OUTSIDE),
@@ -91,6 +94,109 @@ fn an_explicit_log_directory_must_be_on_a_data_volume() {
     let overridden = with_variable(&bitnami, "KAFKA_LOGS_DIRS: /bitnami/kafka/log");
     check(PASSES, &overridden);
     check(OUTSIDE, &with_variable(&overridden, "KAFKA_LOG_DIRS: /a"));
+}
+
+#[test]
+fn only_a_writable_volume_that_survives_a_restart_passes() {
+    for (volume, case) in [
+        ("'/srv/kafka/N:/data'", PASSES),
+        ("'/var/tmp/N:/data'", PASSES),
+        ("'/run/media/ops/disk/N:/data'", PASSES),
+        ("{source: dN, target: /data, read_only: false}", PASSES),
+        ("{type: volume, target: /data}", ANONYMOUS),
+        ("'dN:/data:z,ro'", READ_ONLY),
+        ("{source: dN, target: /data, read_only: True}", READ_ONLY),
+        ("{source: dN, target: /data, read_only: '${RO}'}", UNCHECKED),
+        ("{type: image, source: dN, target: /data}", UNCHECKED),
+        ("'/tmp/kafka-N:/data'", TEMPORARY),
+        ("'${ROOT:-/dev/shm}/N:/data'", TEMPORARY),
+    ] {
+        check(case, &confluent(volume, "/data"));
+    }
+
+    let declared = |options| {
+        let services = confluent("'dN:/data'", "/data");
+        format!("{services}volumes:\n  d2: {{driver_opts: {{{options}}}}}\n")
+    };
+    check(PASSES, &declared("type: none, o: bind, device: /srv/a"));
+    check(TEMPORARY, &declared("type: none, o: bind, device: /tmp/a"));
+    check(READ_ONLY, &declared("type: nfs, o: 'addr=a,ro'"));
+}
+
+#[test]
+fn too_many_configs_are_named_as_the_cause() {
+    let volumes = "'dN:/data', './conf:/mnt/shared/config'";
+    let with_configs = |count| {
+        let config = format!("---\n{CONFIG}log.dirs=/data\n");
+        compose("apache/kafka:4.1.0", volumes, "") + &config.repeat(count)
+    };
+    check(PASSES, &with_configs(100));
+    check("| Unknown | TooManyConfigs(100)", &with_configs(101));
+}
+
+#[test]
+fn a_mounted_config_counts_only_where_the_image_reads_it() {
+    const IGNORED: &str = "| Risk | IgnoredConfig{is_in_input:true} default.replication.factor=1";
+    const UNDECIDED: &str = "| Unknown | UncertainConfig(UndecidedConfigFile)";
+    const START: &str = "kafka-server-start /etc/kafka/server.properties";
+    const COPY: &str = "sh -c 'cp /a/* /mnt/shared/config; /etc/kafka/docker/run'";
+    let (apache, bitnami, cp) = (
+        "apache/kafka:4.1.0",
+        "bitnami/kafka:3.7",
+        "confluentinc/cp-kafka:7.9.0",
+    );
+
+    for (image, directory, command, case) in [
+        (apache, "/mnt/shared/config", "null", PASSES),
+        (apache, "/opt/kafka/config", "null", IGNORED),
+        (apache, "/etc/kafka", "null", IGNORED),
+        (apache, "/a", COPY, UNDECIDED),
+        (bitnami, "/bitnami/kafka/config", "null", PASSES),
+        (bitnami, "/mnt/shared/config", "null", IGNORED),
+        (cp, "/mnt/shared/config", "null", IGNORED),
+        (cp, "/etc/kafka", START, PASSES),
+        (cp, "/etc/kafka/kraft", START, UNDECIDED),
+    ] {
+        let service = |id| {
+            format!(
+                "  k{id}:\n    image: {image}\n    command: {command}\n    environment: [TZ=UTC]\n    \
+                 volumes: ['d{id}:/data', './server.properties:{directory}/server.properties']\n"
+            )
+        };
+        let services = [1, 2, 3].map(service).concat();
+        check(
+            case,
+            &format!("services:\n{services}---\n{CONFIG}log.dirs=/data\n"),
+        );
+    }
+
+    // The variables decide, whatever an ignored file says.
+    let stray = confluent(
+        "'dN:/var/lib/kafka/data', './a:/etc/kafka/server.properties'",
+        "",
+    );
+    check(
+        "cp-mounted-server.properties | Safe | IgnoredConfig{is_in_input:true}",
+        &stray,
+    );
+    check("| Unknown | IgnoredConfig{is_in_input:false}", &stray);
+}
+
+#[test]
+fn the_log_of_bitnamis_old_chart_must_be_on_its_claim() {
+    let values = read("chart-default-logsdirs.yaml");
+    let moved = values.replace("mountPath: /bitnami/kafka", "mountPath: /data");
+    check(PASSES, &values.replace("/bitnami/kafka", "/data"));
+    check(OUTSIDE, &moved);
+    check(DEFAULT_OUTSIDE, &moved.replace("logsDirs", "#"));
+    check(
+        OUTSIDE,
+        &values.replace("kafka/data", "kafka/data,/tmp/log"),
+    );
+    check(
+        UNCHECKED,
+        &format!("{moved}extraVolumeMounts: [{{mountPath: /bitnami}}]\n"),
+    );
 }
 
 #[test]
@@ -394,7 +500,7 @@ fn two_services_must_not_share_a_log_directory() {
         ("{type: bind, source: /srv, target: /d}", "/d", SHARED),
         ("'d:/data'", "/data/N", PASSES),
         ("'d:/data'", "/data/$$HOST", PASSES),
-        ("'/var/lib/kafka/data'", "", PASSES),
+        ("'/var/lib/kafka/data'", "", ANONYMOUS),
         ("'dN:/var/lib/kafka/data', 'all:/backup'", "", PASSES),
         (
             "{source: d, target: /d, volume: {subpath: kN}}",
@@ -437,6 +543,20 @@ fn a_workload_needs_a_persistent_volume_under_its_log() {
     for (mounts, volumes, claims, case) in [
         (DATA, "", CLAIM, PASSES),
         (DATA, "{name: d, hostPath: {path: /srv}}", "", PASSES),
+        (DATA, "{name: d, hostPath: {path: /tmp/a}}", "", TEMPORARY),
+        (DATA, "{name: d, flexVolume: {}}", "", UNCHECKED),
+        (
+            &DATA.replace('}', ", readOnly: true}"),
+            "",
+            CLAIM,
+            READ_ONLY,
+        ),
+        (
+            DATA,
+            &ONE_CLAIM.replace("c}", "c, readOnly: true}"),
+            "",
+            READ_ONLY,
+        ),
         (DATA, "{name: d, emptyDir: {}}", "", EPHEMERAL),
         (DATA, "{name: d, ephemeral: {}}", "", EPHEMERAL),
         ("", "", CLAIM, NO_VOLUME),

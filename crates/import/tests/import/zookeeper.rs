@@ -11,55 +11,139 @@ const ONE: &str = "| Risk | FragileEnsemble(1)";
 const TWO: &str = "| Risk | FragileEnsemble(2)";
 const EPHEMERAL: &str = "| Risk | EphemeralZooKeeper";
 const UNRESOLVED: &str = "| Unknown | UncertainConfig(UnresolvedNodes)";
+const ALONE: &str = "| Risk | StandaloneZooKeeper";
+const OUTSIDE: &str = "| Risk | ZooKeeperOutsideVolume";
+const UNDECIDED: &str = "| Unknown | UncertainConfig(UndecidedEnsemble)";
 
-/// Three brokers that have `variable`, and ZooKeeper services that each have the keys in `rest`.
-fn compose(variable: &str, nodes: &[&str], rest: &str) -> String {
-    let mut file = format!(
-        "services:\n  kafka:\n    image: confluentinc/cp-kafka:7.4.0\n    scale: 3\n    \
-         volumes: [/var/lib/kafka/data]\n    environment:\n      {variable}\n      \
-         KAFKA_DEFAULT_REPLICATION_FACTOR: 3\n      KAFKA_MIN_INSYNC_REPLICAS: 2\n"
-    );
+const THREE: &[&str] = &["a", "b", "c"];
+const ALL: &str = "KAFKA_ZOOKEEPER_CONNECT: a:2181,b:2181,c:2181/kafka";
+const SERVERS: &str =
+    "server.1=a:2888:3888;2181 server.2=b:2888:3888;2181 server.3=c:2888:3888;2181";
+
+/// Three brokers that have `variable`, and ZooKeeper services that each have the `keys`, in which
+/// `@` stands for the service's name.
+fn compose(variable: &str, nodes: &[&str], keys: &str) -> String {
+    let mut file = "services:\n".to_owned();
+    for id in 1..=3 {
+        file += &format!(
+            "  kafka{id}:\n    image: confluentinc/cp-kafka:7.4.0\n    \
+             volumes: ['k{id}:/var/lib/kafka/data']\n    environment:\n      {variable}\n      \
+             KAFKA_DEFAULT_REPLICATION_FACTOR: 3\n      KAFKA_MIN_INSYNC_REPLICAS: 2\n"
+        );
+    }
     for name in nodes {
-        file += &format!("  {name}:\n    image: zookeeper:3.8\n    {rest}\n");
+        file += &format!("  {name}: {{{}}}\n", keys.replace('@', name));
     }
     file
 }
 
+/// The keys of a service with the official image, a list of servers and both volumes.
+fn official(servers: &str) -> String {
+    format!(
+        "image: 'zookeeper:3.8', volumes: ['@:/data', '@-log:/datalog'], \
+         environment: {{ZOO_SERVERS: '{servers}'}}"
+    )
+}
+
 #[test]
 fn a_compose_file_needs_three_nodes() {
-    const THREE: &[&str] = &["a", "b", "c"];
-    const ALL: &str = "a:2181,b:2181,c:2181/kafka";
-    let servers = |list| format!("environment: {{ZOO_SERVERS: '{list}'}}");
-    let two = "server.1=a:2888:3888;2181 server.2=b:2888:3888;2181";
-    let three = format!("{two} server.3=c:2888:3888;2181");
+    const FIRST: &str = "KAFKA_ZOOKEEPER_CONNECT: a:2181";
+    let (two, _) = SERVERS.rsplit_once(' ').expect("three servers");
     let with_observer = format!("{two} server.3=c:2888:3888:observer;2181");
 
-    for (address, nodes, rest, case) in [
-        ("a:2181", &["a"][..], "", ONE),
-        ("10.0.0.1:2181", &["a"], "", ONE),
-        ("a:2181,b:2181", &["a", "b"], "", TWO),
-        (ALL, THREE, "", PASSES),
+    for (variable, nodes, servers, case) in [
+        (FIRST, &["a"][..], "", ONE),
+        ("KAFKA_ZOOKEEPER_CONNECT: 10.0.0.1:2181", &["a"], "", ONE),
+        (ALL, &["a", "b"], two, TWO),
+        (ALL, THREE, SERVERS, PASSES),
+        (ALL, THREE, "", ALONE),
         // The other two serve something else.
-        ("a:2181", THREE, "", ONE),
-        ("a:2181", THREE, &servers(three.as_str()), PASSES),
+        (FIRST, THREE, "", ONE),
+        (FIRST, THREE, SERVERS, PASSES),
         // The other two run on other hosts.
-        ("a:2181", &["a"], &servers(&three), PASSES),
-        (ALL, THREE, &servers(&with_observer), TWO),
-        (ALL, THREE, &servers("${SERVERS}"), UNRESOLVED),
-        (ALL, THREE, "tmpfs: [/datalog]", EPHEMERAL),
-        (ALL, THREE, "tmpfs: [/tmp]", PASSES),
+        (FIRST, &["a"], SERVERS, PASSES),
+        (ALL, &["a"], "", ALONE),
+        (ALL, THREE, &with_observer, TWO),
+        (ALL, THREE, "${SERVERS}", UNRESOLVED),
+        ("KAFKA_PROCESS_ROLES: broker", &["a"], "", PASSES),
+    ] {
+        check(case, &compose(variable, nodes, &official(servers)));
+    }
+
+    // Each node counts, also one that only the others name.
+    let file = compose(FIRST, &["a", "b"], &official(SERVERS));
+    check(
+        ALONE,
+        &format!("{file}  c: {{{}}}\n", official("").replace('@', "c")),
+    );
+}
+
+#[test]
+fn only_the_variable_of_the_image_forms_an_ensemble() {
+    const SEMICOLONS: &str = "'a:2888:3888;b:2888:3888;c:2888:3888'";
+    let cp = (
+        "confluentinc/cp-zookeeper",
+        "'@:/var/lib/zookeeper/data', '@-log:/var/lib/zookeeper/log'",
+    );
+    let bitnami = ("bitnami/zookeeper", "'@:/bitnami'");
+    let debezium = (
+        "quay.io/debezium/zookeeper",
+        "'@:/zookeeper/data', '@-log:/zookeeper/txns'",
+    );
+    let docker = ("docker.io/library/zookeeper", "'@:/data', '@-log:/datalog'");
+
+    for ((image, volumes), variable, value, case) in [
+        (cp, "ZOOKEEPER_SERVERS", SEMICOLONS, PASSES),
+        (cp, "ZOO_SERVERS", SEMICOLONS, ALONE),
+        (bitnami, "ZOO_SERVERS", SEMICOLONS, PASSES),
+        (bitnami, "ZOOKEEPER_SERVERS", SEMICOLONS, ALONE),
+        (docker, "ZOO_SERVERS", SEMICOLONS, ALONE),
+        (debezium, "SERVER_COUNT", "3", PASSES),
+        (debezium, "ZOO_SERVERS", SEMICOLONS, ALONE),
         (
-            ALL,
-            THREE,
-            "profiles: [full]",
+            ("example/zookeeper", docker.1),
+            "ZOO_SERVERS",
+            SEMICOLONS,
+            UNDECIDED,
+        ),
+    ] {
+        let keys =
+            format!("image: {image}, volumes: [{volumes}], environment: {{{variable}: {value}}}");
+        check(case, &compose(ALL, THREE, &keys));
+    }
+}
+
+#[test]
+fn storage_is_judged_as_the_brokers_is_unless_a_config_may_decide() {
+    const LOG: &str = "'@-log:/datalog'";
+    for (old, new, case) in [
+        (LOG, "", OUTSIDE),
+        (LOG, "/datalog", "| Risk | UnfitVolume(Anonymous)"),
+        (LOG, "'@-log:/datalog:ro'", "| Risk | UnfitVolume(ReadOnly)"),
+        (LOG, "'log:/datalog'", "| Risk | SharedLogDirectory"),
+        (LOG, "{type: tmpfs, target: /datalog}", EPHEMERAL),
+        (LOG, "'./zoo.cfg:/conf/zoo.cfg'", UNDECIDED),
+        ("ZOO_S", "ZOO_DATA_LOG_DIR: /data/log, ZOO_S", PASSES),
+        ("ZOO_S", "ZOO_DATA_LOG_DIR: /log, ZOO_S", EPHEMERAL),
+        ("ZOO_S", "ZOO_CFG_EXTRA: dataDir=/a, ZOO_S", UNDECIDED),
+        ("image", "tmpfs: [/tmp], image", PASSES),
+        ("image", "command: /start.sh, image", UNDECIDED),
+        (
+            "image",
+            "env_file: zk.env, image",
+            "| Unknown | UncheckedStorage",
+        ),
+        (
+            "image",
+            "profiles: [full], image",
             "| Unknown | UncertainConfig(OptionalService)",
         ),
     ] {
-        let variable = format!("KAFKA_ZOOKEEPER_CONNECT: {address}");
-        check(case, &compose(&variable, nodes, rest));
+        check(
+            case,
+            &compose(ALL, THREE, &official(SERVERS).replace(old, new)),
+        );
     }
-
-    check(PASSES, &compose("KAFKA_PROCESS_ROLES: broker", &["a"], ""));
 }
 
 #[test]
@@ -141,12 +225,16 @@ fn a_rendered_chart_needs_three_nodes() {
             "{brokers}---\nkind: StatefulSet\nspec:\n  replicas: {replicas}\n  template:\n    spec:\n      \
              volumes: [{{name: data, {volume}}}]\n      containers:\n        \
              - image: docker.io/bitnami/zookeeper:3.9\n          \
+             env: [{{name: ZOO_SERVERS, value: 'a:2888:3888::1 b:2888:3888::2 c:2888:3888::3'}}]\n          \
              volumeMounts: [{{name: data, mountPath: /bitnami/zookeeper}}]\n"
         )
     };
     check(ONE, &rendered(1, "hostPath: {path: /srv}"));
     check(EPHEMERAL, &rendered(3, "emptyDir: {}"));
-    check(PASSES, &rendered(3, "hostPath: {path: /srv}"));
+    let healthy = rendered(3, "hostPath: {path: /srv}");
+    check(PASSES, &healthy);
+    check(ALONE, &healthy.replace("ZOO_SERVERS", "SERVERS"));
+    check(OUTSIDE, &healthy.replace("/bitnami/zookeeper}", "/data}"));
 }
 
 #[test]
@@ -155,7 +243,7 @@ fn the_report_says_whether_zookeeper_was_counted() {
         (&["a", "b", "c"][..], "The files define 3 ZooKeeper nodes"),
         (&[], "ZooKeeper was not checked"),
     ] {
-        let report = import(&compose("KAFKA_ZOOKEEPER_CONNECT: a,b,c", nodes, ""));
+        let report = import(&compose(ALL, nodes, &official(SERVERS)));
         let said = describe_quorum(&Text::english(), &report, &report.assessment);
         assert!(said.starts_with(sentence), "{said}");
     }

@@ -40,6 +40,9 @@ impl Deployment<'_> {
             Image::Bitnami.read_tag(text, (self.locate)(tag), self.parsed);
         }
         self.read_kraft_or_zookeeper(node);
+        if self.context.is_software(&BITNAMI_CHART_23) {
+            self.read_chart_storage(node);
+        }
 
         // From chart 24 on, extra environment variables no longer become settings.
         let variables: &[&str] = if self.context.is_software(&BITNAMI_CHART_23) {

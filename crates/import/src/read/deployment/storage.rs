@@ -1,12 +1,14 @@
-//! Reads the volumes and the log directories of each node of a Compose file or a Kubernetes workload.
+//! Reads the volumes and the log directories of each node of a Compose file, a Kubernetes workload
+//! or a chart.
 
 use super::{Deployment, namespace};
-use crate::log_directory::{LogDirectory, LogSettings};
+use crate::log_directory::{LogDirectory, LogSetting, LogSettings};
 use crate::parsed_input::{DeploymentId, is_expression};
+use crate::read::config_file::{self, ConfigFile};
 use crate::read::image::{Image, KAFKA_LOG_DIRECTORY, SAMPLE_LOG_DIRECTORY};
-use crate::read::tree::Node;
+use crate::read::tree::{EXPRESSION, Node};
 use crate::read::{compose, container, mount};
-use crate::storage::{Container, ContainerLogs};
+use crate::storage::{self, Container, ContainerLogs, Durability, Volume};
 
 impl Deployment<'_> {
     pub(super) fn read_compose_storage(&mut self, file: &Node, services: &Node) {
@@ -17,31 +19,44 @@ impl Deployment<'_> {
             let volumes = service.items("volumes").iter();
             self.warn_unresolved(volumes.filter_map(|volume| volume.get("type")));
 
-            let count = compose::container_count(service);
-            if count == 0 || !container::runs_node(service) {
+            if compose::container_count(service) == 0 || !container::runs_node(service) {
                 continue;
             }
 
-            // Services with profiles may be alternatives, and Swarm may place two on different hosts.
-            let may_run_apart = !service.items("profiles").is_empty()
-                || !service.items("deploy/placement/constraints").is_empty();
-            let container = Container {
-                at: (self.locate)(service),
-                deployment: DeploymentId::Compose((self.locate)(file)),
-                owner: name.to_string(),
-                copies: if may_run_apart { 0 } else { count },
-                volumes: mount::of_service(file, service, self.locate),
-                may_have_other_volumes: service.has_value(&["volumes_from"])
-                    || service.text("volumes").is_some_and(is_expression),
-                logs: self.container_logs(service, image, service.has_value(&["hostname"])),
-            };
+            let logs = self.container_logs(service, image, service.has_value(&["hostname"]));
+            let container = self.compose_container(file, name, service, logs);
             self.parsed.storage.containers.push(container);
+        }
+    }
+
+    pub(super) fn compose_container(
+        &self,
+        file: &Node,
+        name: &str,
+        service: &Node,
+        logs: ContainerLogs,
+    ) -> Container {
+        // Services with profiles may be alternatives, and Swarm may place two on different hosts.
+        let may_run_apart = !service.items("profiles").is_empty()
+            || !service.items("deploy/placement/constraints").is_empty();
+        Container {
+            at: (self.locate)(service),
+            deployment: DeploymentId::Compose((self.locate)(file)),
+            owner: name.to_owned(),
+            copies: if may_run_apart {
+                0
+            } else {
+                compose::container_count(service)
+            },
+            volumes: mount::of_service(file, service, self.locate),
+            may_have_other_volumes: service.has_value(&["volumes_from", "extends"])
+                || service.text("volumes").is_some_and(is_expression),
+            logs,
         }
     }
 
     pub(super) fn read_workload_storage(&mut self, workload: &Node, pod: &Node) {
         let is_stateful_set = workload.text("kind") == Some("StatefulSet");
-        let replicas = workload.text("spec/replicas");
 
         for node in pod.items("containers") {
             // Other workloads also use a broker's image, to run Connect for example.
@@ -50,37 +65,98 @@ impl Deployment<'_> {
                 continue;
             };
 
-            let lists = [
-                (workload, "spec/volumeClaimTemplates"),
-                (pod, "volumes"),
-                (node, "volumeMounts"),
-            ];
-            let parts = lists
-                .iter()
-                .flat_map(|(owner, key)| owner.items(key).iter().chain(owner.get(key)));
-            let container = Container {
-                at: (self.locate)(node),
-                deployment: DeploymentId::StatefulSets(namespace(workload)),
-                owner: self.name(workload),
-                copies: replicas.and_then(|it| it.parse().ok()).unwrap_or(1),
-                volumes: mount::of_container(node, pod, workload, self.locate),
-                may_have_other_volumes: parts.filter_map(Node::scalar).any(is_expression),
-                logs: self.container_logs(node, image, is_stateful_set),
-            };
+            let logs = self.container_logs(node, image, is_stateful_set);
+            let container = self.workload_container(workload, pod, node, logs);
             self.parsed.storage.containers.push(container);
+        }
+    }
+
+    pub(super) fn workload_container(
+        &self,
+        workload: &Node,
+        pod: &Node,
+        node: &Node,
+        logs: ContainerLogs,
+    ) -> Container {
+        let lists = [
+            (workload, "spec/volumeClaimTemplates"),
+            (pod, "volumes"),
+            (node, "volumeMounts"),
+        ];
+        let parts = lists
+            .iter()
+            .flat_map(|(owner, key)| owner.items(key).iter().chain(owner.get(key)));
+        let replicas = workload.text("spec/replicas");
+        Container {
+            at: (self.locate)(node),
+            deployment: DeploymentId::StatefulSets(namespace(workload)),
+            owner: self.name(workload),
+            copies: replicas.and_then(|it| it.parse().ok()).unwrap_or(1),
+            volumes: mount::of_container(node, pod, workload, self.locate),
+            may_have_other_volumes: parts.filter_map(Node::scalar).any(is_expression),
+            logs,
+        }
+    }
+
+    /// Checks the log of Bitnami's chart up to 23, whose claim and log directory are separate values.
+    pub(super) fn read_chart_storage(&mut self, values: &Node) {
+        const LOGS_KEY: &str = "logsDirs";
+        self.context.log_variables = &[(LOGS_KEY, LogSetting::Dirs)];
+
+        let mount = |node: &Node, target: &str, durability| Volume {
+            at: (self.locate)(node),
+            target: target.to_owned(),
+            durability,
+            is_for_data: true,
+            shared_source: None,
+        };
+        let path = values.get("persistence/mountPath");
+        let target = path.and_then(Node::scalar).unwrap_or("/bitnami/kafka");
+        let mut volumes = vec![mount(path.unwrap_or(values), target, Durability::Durable)];
+        for extra in values.items("extraVolumeMounts") {
+            let target = extra.text("mountPath").unwrap_or(EXPRESSION);
+            volumes.push(mount(extra, target, Durability::Unknown));
+        }
+
+        let mut logs = ContainerLogs {
+            default: LogDirectory::parse(Image::Bitnami.log_layout().default, None),
+            key: LOGS_KEY,
+            ..ContainerLogs::default()
+        };
+        if let Some(node) = values.get(LOGS_KEY) {
+            let list = node.scalar().unwrap_or(EXPRESSION);
+            logs.variables
+                .set(LogSetting::Dirs, list, (self.locate)(node));
+        }
+
+        let container = Container {
+            at: (self.locate)(values),
+            deployment: self.standalone_deployment_id(values),
+            owner: String::new(),
+            copies: 1,
+            volumes,
+            may_have_other_volumes: false,
+            logs,
+        };
+        for (at, problem) in storage::judge(&[container], &[]) {
+            self.parsed.warn(at, problem);
         }
     }
 
     /// `keeps_host_name` is whether a replaced container has the same host name.
     fn container_logs(&self, node: &Node, image: Image, keeps_host_name: bool) -> ContainerLogs {
+        let config = config_file::find(node, image, &self.parsed.empty_volumes);
         // An operator or a command can put the log anywhere.
-        if image == Image::Strimzi || container::command_may_place_log(node) {
+        if image == Image::Strimzi
+            || container::command_may_place_log(node)
+            || matches!(config, Some(ConfigFile::Undecided(_)))
+        {
             return ContainerLogs::default();
         }
 
         let layout = image.log_layout();
         let bypasses_image = container::calls_kafka_server_start(node);
-        let mounts_config = container::mounted_config(node, &self.parsed.empty_volumes).is_some();
+        let mounts_config = matches!(config, Some(ConfigFile::Read(_)));
         // A variable overrides a file, except that Bitnami's image prefers a mounted config.
         let variables = if bypasses_image || (mounts_config && image == Image::Bitnami) {
             &[]
@@ -105,9 +181,11 @@ impl Deployment<'_> {
         } else {
             layout.default
         };
+        let overwrites_directory = matches!(image, Image::Debezium | Image::Wurstmeister);
         ContainerLogs {
             variables: settings,
-            reads_config_file: mounts_config || bypasses_image,
+            reads_config_file: mounts_config && (bypasses_image || !overwrites_directory),
+            ignores_config_file: matches!(config, Some(ConfigFile::Ignored(_))),
             // A file of variables may name another directory.
             default: if node.has_value(&["env_file", "envFrom"]) {
                 LogDirectory::default()
@@ -117,7 +195,7 @@ impl Deployment<'_> {
             key: variables.first().map_or("log.dirs", |(name, _)| name),
             may_move: default.contains("$HOSTNAME") && !keeps_host_name,
             appends_node_id: image == Image::Debezium && !bypasses_image,
-            image_volume: layout.volume,
+            image_volumes: layout.volumes,
         }
     }
 }

@@ -1,25 +1,27 @@
 //! Reads the ZooKeeper nodes of Compose files, operators' resources, Helm values and workloads.
 
 use std::collections::BTreeSet;
-use std::path::Path;
+use std::rc::Rc;
 
 use super::{Deployment, ephemeral_volume, namespace, storage_types};
 use crate::location::Location;
-use crate::parsed_input::{DeploymentId, is_expression, resolve_placeholder};
-use crate::problem::UncertainConfig;
+use crate::parsed_input::{DeploymentId, resolve_placeholder};
+use crate::problem::{Problem, UncertainConfig};
+use crate::quorum::MIN_VOTERS;
+use crate::read::compose;
 use crate::read::tree::Node;
-use crate::read::{compose, container, mount};
-use crate::storage::{Volume, innermost_volume};
+use crate::read::zookeeper_image::{self, ServerList};
+use crate::storage::{self, Container};
 use crate::zookeeper::ZooKeeperNodes;
-
-/// The variables that list an ensemble's servers, in Confluent's image and in the others.
-const SERVER_VARIABLES: [&str; 2] = ["ZOOKEEPER_SERVERS", "ZOO_SERVERS"];
 
 /// Each ensemble of a Compose file is matched against each service. Only this many are read.
 const MAX_ENSEMBLES: usize = 100;
 
 /// The default size of the ensemble in Confluent's chart.
 const CP_HELM_SERVERS: usize = 3;
+
+/// A Compose service, with its name.
+type Service = (Rc<str>, Node);
 
 impl Deployment<'_> {
     pub(super) fn read_strimzi_zookeeper(&mut self, zookeeper: &Node) {
@@ -61,16 +63,29 @@ impl Deployment<'_> {
 
     /// Reads a StatefulSet or a Deployment, as a rendered chart has them.
     pub(super) fn read_zookeeper_workload(&mut self, workload: &Node, pod: &Node) {
-        let Some(node) = pod.items("containers").iter().find(|it| has_image(it)) else {
+        let mut containers = pod.items("containers").iter();
+        let Some(node) = containers.find(|it| zookeeper_image::is_named(it)) else {
             return;
         };
 
+        let logs = zookeeper_image::logs(node, self.locate);
+        let mut problems = storage_problems(&[self.workload_container(workload, pod, node, logs)]);
         let replicas = workload.get("spec/replicas");
-        let volumes = mount::of_container(node, pod, workload, self.locate);
+        let mut count = replicas.map_or(Ok(1), count);
+
+        let list = zookeeper_image::servers(node);
+        match list.voters {
+            Ok(voters @ ..MIN_VOTERS) => {
+                problems.push(self.short_list_problem(&list, voters, count != Ok(1)))
+            }
+            Ok(_) => {}
+            Err(kind) => count = count.and(Err(kind)),
+        }
+
         let nodes = ZooKeeperNodes {
             at: (self.locate)(replicas.unwrap_or(node)),
-            count: replicas.map_or(Ok(1), count),
-            ephemeral_storage: ephemeral_mount(node, &volumes),
+            count,
+            problems,
         };
         let id = DeploymentId::StatefulSets(namespace(workload));
         self.add_zookeeper_nodes(id, self.name(workload), nodes);
@@ -92,50 +107,80 @@ impl Deployment<'_> {
             let servers = resolve_placeholder("", address).split(',');
             let servers: BTreeSet<_> = servers.map(str::trim).collect();
             let hosts = servers.iter().filter_map(|it| it.split([':', '/']).next());
-            let hosts: BTreeSet<_> = hosts.collect();
+            let mut hosts: BTreeSet<_> = hosts.collect();
 
-            let mut members = Vec::new();
-            for (name, service) in services {
-                if compose::host_names(name, service).any(|it| hosts.contains(it)) {
-                    members.push(service);
-                }
-            }
+            // The brokers may know only some of the nodes, which then name the others.
+            let mut members = services_at(services, &hosts);
+            let lists = members.iter().map(|(_, it)| zookeeper_image::servers(it));
+            hosts.extend(lists.flat_map(|list| list.hosts).collect::<Vec<_>>());
+            members = services_at(services, &hosts);
             if members.is_empty() {
-                let all = services.iter().map(|(_, service)| service);
-                members.extend(all.filter(|it| has_image(it)));
+                members.extend(
+                    services
+                        .iter()
+                        .filter(|(_, it)| zookeeper_image::is_named(it)),
+                );
             }
             self.add_compose_ensemble(file, &members, servers.len());
         }
     }
 
-    /// `addresses` is the number of servers that the brokers know, some perhaps on other hosts.
-    fn add_compose_ensemble(&mut self, file: &Node, members: &[&Node], addresses: usize) {
-        let Some(&first) = members.first() else {
+    /// `addresses` is the number of servers that the brokers know. The shortest of the members'
+    /// lists is the ensemble's size, because some of its nodes may run on other hosts.
+    fn add_compose_ensemble(&mut self, file: &Node, members: &[&Service], addresses: usize) {
+        let lists = members.iter().map(|(_, it)| zookeeper_image::servers(it));
+        // A risk comes first, and then a doubt.
+        let rank = |list: &ServerList| (!matches!(list.voters, Ok(..MIN_VOTERS)), list.voters.ok());
+        let Some(list) = lists.min_by_key(rank) else {
             return;
         };
 
-        let optional = members.iter().find_map(|it| it.items("profiles").first());
-        let (node, count) = if let Some(profile) = optional {
-            (profile, Err(UncertainConfig::OptionalService))
-        } else if let Some(listed) = members.iter().find_map(|it| listed_servers(it)) {
-            listed
-        } else {
-            let mut counts = members
-                .iter()
-                .map(|it| compose::replicas(it).map_or(Ok(1), count));
-            let total = counts.try_fold(0, |total: usize, it| Ok(total.saturating_add(it?)));
-            (first, total.map(|total| total.max(addresses)))
+        let containers = members.iter().map(|(name, service)| {
+            self.compose_container(
+                file,
+                name,
+                service,
+                zookeeper_image::logs(service, self.locate),
+            )
+        });
+        let containers: Vec<_> = containers.collect();
+        let mut nodes = ZooKeeperNodes {
+            at: (self.locate)(list.node),
+            count: list.voters,
+            problems: storage_problems(&containers),
         };
 
-        let nodes = ZooKeeperNodes {
-            at: (self.locate)(node),
-            count,
-            ephemeral_storage: members.iter().find_map(|service| {
-                ephemeral_mount(service, &mount::of_service(file, service, self.locate))
-            }),
-        };
-        let id = DeploymentId::Compose((self.locate)(first));
+        let has_others = addresses > 1 || members.len() > 1;
+        if let Some(profile) = members
+            .iter()
+            .find_map(|(_, it)| it.items("profiles").first())
+        {
+            nodes.at = (self.locate)(profile);
+            nodes.count = Err(UncertainConfig::OptionalService);
+        } else if list.voters == Ok(1) && has_others {
+            nodes
+                .problems
+                .push(self.short_list_problem(&list, 1, has_others));
+            nodes.count = Ok(members.len().max(addresses));
+        }
+        let id = DeploymentId::Compose(containers[0].at);
         self.add_zookeeper_nodes(id, String::new(), nodes);
+    }
+
+    /// The risk of a list with only one or two `voters`. `has_others` is whether the node seems to
+    /// be meant as one of several.
+    fn short_list_problem(
+        &self,
+        list: &ServerList,
+        voters: usize,
+        has_others: bool,
+    ) -> (Location, Problem) {
+        let problem = if voters == 1 && has_others {
+            Problem::StandaloneZooKeeper(list.key.to_owned())
+        } else {
+            Problem::FragileEnsemble(voters)
+        };
+        ((self.locate)(list.node), problem)
     }
 
     pub(super) fn add_ensemble(
@@ -144,10 +189,12 @@ impl Deployment<'_> {
         count: Result<usize, UncertainConfig>,
         ephemeral_storage: Option<&Node>,
     ) {
+        let ephemeral =
+            ephemeral_storage.map(|it| ((self.locate)(it), Problem::EphemeralZooKeeper));
         let nodes = ZooKeeperNodes {
             at: (self.locate)(node),
             count,
-            ephemeral_storage: ephemeral_storage.map(self.locate),
+            problems: ephemeral.into_iter().collect(),
         };
         self.add_zookeeper_nodes(self.standalone_deployment_id(node), String::new(), nodes);
     }
@@ -168,44 +215,24 @@ fn count(node: &Node) -> Result<usize, UncertainConfig> {
     count.ok_or(UncertainConfig::UnresolvedNodes)
 }
 
-/// Whether a container runs an image such as `zookeeper` or `confluentinc/cp-zookeeper`.
-fn has_image(container: &Node) -> bool {
-    let name = container::image_name(container).and_then(|it| it.rsplit('/').next());
-    let name = name.and_then(|it| it.split([':', '@']).next());
-    name.is_some_and(|it| it.ends_with("zookeeper"))
+fn services_at<'a>(services: &'a [Service], hosts: &BTreeSet<&str>) -> Vec<&'a Service> {
+    let is_host = |(name, service): &&Service| {
+        compose::host_names(name, service).any(|it| hosts.contains(it))
+    };
+    services.iter().filter(is_host).collect()
 }
 
-/// The variable in which a service lists its ensemble, and the number of voters in it.
-fn listed_servers(service: &Node) -> Option<(&Node, Result<usize, UncertainConfig>)> {
-    let mut variables = SERVER_VARIABLES.iter();
-    let (node, list) = variables.find_map(|name| container::variable(service, name))?;
-
-    // A server has two ports, unlike the client port that may follow it after a semicolon.
-    let items = list.split([' ', '\n', ',', ';']);
-    let servers = items.filter(|it| it.matches(':').count() >= 2);
-    let count = match servers.filter(|it| !it.contains("observer")).count() {
-        0 if is_expression(list) => Err(UncertainConfig::UnresolvedNodes),
-        count => Ok(count.max(1)),
+/// Judges ZooKeeper's storage by the brokers' rule, and words the risks for ZooKeeper.
+fn storage_problems(containers: &[Container]) -> Vec<(Location, Problem)> {
+    let reword = |problem| match problem {
+        Problem::DefaultLogOutsideVolume(path, _) | Problem::HiddenMount(path) => {
+            Problem::ZooKeeperOutsideVolume(path)
+        }
+        Problem::EphemeralStorage | Problem::NoDataVolume | Problem::LogOutsideVolume => {
+            Problem::EphemeralZooKeeper
+        }
+        other => other,
     };
-    Some((node, count))
-}
-
-/// The temporary mount that holds the snapshots or the transaction log of a container.
-fn ephemeral_mount(container: &Node, volumes: &[Volume]) -> Option<Location> {
-    let image = container::image_name(container).unwrap_or_default();
-    let directories: &[&str] = if image.contains("bitnami") {
-        &["/bitnami/zookeeper/data"]
-    } else if image.contains("confluentinc") {
-        &["/var/lib/zookeeper/data", "/var/lib/zookeeper/log"]
-    } else if image.contains("debezium") {
-        &["/zookeeper/data", "/zookeeper/txns"]
-    } else if image.contains("wurstmeister") {
-        &["/opt/zookeeper-3.4.13/data"]
-    } else {
-        &["/data", "/datalog"]
-    };
-
-    let mounts = directories.iter().map(Path::new);
-    let mut mounts = mounts.filter_map(|directory| innermost_volume(volumes, directory));
-    Some(mounts.find(|volume| !volume.is_persistent)?.at)
+    let problems = storage::judge(containers, &[]).into_iter();
+    problems.map(|(at, it)| (at, reword(it))).collect()
 }
