@@ -63,7 +63,7 @@ pub fn Timelines(
     /// Whether to show the switch between the Story, Steps and Charts views.
     #[prop(into, default = Signal::stored(true))]
     has_switch: Signal<bool>,
-    /// Shows the lab's form of each view.
+    /// Shows the lab's form of Story.
     #[prop(optional)]
     is_in_lab: bool,
 ) -> impl IntoView {

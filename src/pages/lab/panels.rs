@@ -12,6 +12,7 @@ use super::state::use_page;
 use crate::browser::focus;
 use crate::components::messages::MessagesView;
 use crate::components::timelines::Timelines;
+use crate::components::timelines::charts::boxed::BoxedCharts;
 use crate::i18n::use_text;
 
 /// Matches the tabs and their panel.
@@ -66,10 +67,9 @@ impl Panel {
 pub fn Panels() -> impl IntoView {
     let page = use_page();
 
-    // The three timeline views share their data, so they stay mounted as one.
-    let shows_timelines = Memo::new(move |_| matches!(page.panel.get(), Panel::Timeline(_)));
-    let other = move || match page.panel.get() {
-        Panel::Timeline(_) => ().into_any(),
+    let content = move || match page.panel.get() {
+        Panel::Timeline(TimelineView::Charts) => view! { <BoxedCharts is_in_lab=true /> }.into_any(),
+        Panel::Timeline(_) => view! { <Timelines has_switch=false is_in_lab=true /> }.into_any(),
         Panel::Messages => view! { <MessagesView /> }.into_any(),
         Panel::Script => view! { <ScriptView /> }.into_any(),
         Panel::Details => view! { <DetailsTab /> }.into_any(),
@@ -85,9 +85,7 @@ pub fn Panels() -> impl IntoView {
                 role="tabpanel"
                 aria-labelledby=move || page.panel.get().tab_id()
             >
-                <Show when=move || shows_timelines.get() fallback=move || other>
-                    <Timelines has_switch=false is_in_lab=true />
-                </Show>
+                {content}
             </div>
         </div>
     }
