@@ -19,6 +19,9 @@ use crate::parsed_input::ParsedInput;
 use crate::problem::Problem;
 use crate::transcript::{Change, CommandFacts, Filter, OutputKind, Transcript};
 
+/// The search for commands that were pasted at once ends after this many lines.
+const MAX_PASTED_COMMANDS: usize = 50;
+
 /// Text that shows which state a line of output belongs to.
 const OUTPUT_MARKERS: [(&str, OutputKind); 17] = [
     ("Isr:", OutputKind::Partitions),
@@ -192,14 +195,9 @@ impl Terminal {
         let below = &lines[command_length..];
 
         self.expects_paths = command.as_ref().is_some_and(Command::may_print_paths);
-        self.pasted_command = below
-            .first()
-            .filter(|line| {
-                command
-                    .as_ref()
-                    .is_some_and(|it| self.is_pasted_with(it, line))
-            })
-            .map(|line| line.at);
+        self.pasted_command = command
+            .as_ref()
+            .and_then(|command| self.find_pasted_command(command, below));
 
         let output_length = below
             .iter()
@@ -213,14 +211,26 @@ impl Terminal {
         }
     }
 
-    /// Whether the line directly below a command is a further command, because it cannot be that
-    /// command's output.
-    fn is_pasted_with(&self, command: &Command, line: &Line) -> bool {
-        command.is_typed
-            && Some(line.indent()) == self.margin
-            && continuation::may_be_command(line.text)
-            && kind_shown(line).is_none()
-            && command.has_known_output()
+    /// The line directly below a command, if it is a further command. It cannot be output if the
+    /// command prints nothing like it, or if a Kafka command without a prompt is yet to come.
+    fn find_pasted_command(&self, command: &Command, below: &[Line]) -> Option<Location> {
+        let may_be_command = |line: &&Line| {
+            Some(line.indent()) == self.margin
+                && continuation::may_be_command(line.text)
+                && kind_shown(line).is_none()
+        };
+        let first = below.first().filter(may_be_command)?;
+
+        let mut block = below
+            .iter()
+            .take(MAX_PASTED_COMMANDS)
+            .take_while(may_be_command);
+        let precedes_query = block.any(|line| {
+            self.is_kafka_command(line.text, line.indent())
+                && self.prompts.strip(line.text).is_none()
+        });
+        let is_pasted = command.has_known_output() || (precedes_query && !self.expects_paths);
+        (command.is_typed && is_pasted).then_some(first.at)
     }
 
     /// Finds the prompts before any command is read, because a kill may precede the first Kafka
