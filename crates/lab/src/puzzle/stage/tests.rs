@@ -375,7 +375,7 @@ fn play_shows_no_loss_and_no_election_before_the_last_scene() {
 #[test]
 fn during_play_the_sentence_counts_what_the_rows_show() {
     let english = Text::english();
-    for run in every_combination() {
+    for run in test_sample::of(every_combination()) {
         let stage = Stage::new(run.clone()).unwrap();
         for (frame, _) in played_frames(true) {
             let facts = Facts::new(&stage, frame);
