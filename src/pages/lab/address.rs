@@ -204,7 +204,8 @@ impl AddressBar {
     }
 
     fn entry_of(self, session: &Session) -> Entry {
-        Entry::new(link(self.page, session) + &self.figure_fragment())
+        let link = link(self.page, session) + &self.figure_fragment();
+        Entry::new(link, session.extends_traffic())
     }
 
     /// The run that the address may name. While a script has errors, that stays the script as it
@@ -276,7 +277,13 @@ impl AddressBar {
 
     /// Gives the entry that the user has arrived at its state, and opens its figure.
     fn settle_in_entry(self) {
-        let entry = self.current.get_value();
+        let mut entry = self.current.get_value();
+        if entry.extends_traffic {
+            self.page.lab.update(|it| it.set_extends_traffic(true));
+        }
+        // "Break a running cluster" has switched it on without an edit.
+        entry.extends_traffic = self.page.lab.peek(Session::extends_traffic);
+        self.current.set_value(entry.clone());
         entry.write(None, false);
         self.current_query.set_value(query());
 

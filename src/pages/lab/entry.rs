@@ -8,6 +8,8 @@ use crate::browser::{history, storage};
 
 /// Starts a state that has the id of a long link. Without an id, the link is known to be gone.
 const LONG_LINK_PREFIX: &str = "long:";
+/// Follows the link of an entry whose traffic extends itself. No link has a space.
+const SENDING_SUFFIX: &str = " sending";
 /// Holds an entry's link, and the one that was to replace it when the user left the entry.
 const UNWRITTEN_STORAGE_KEY: &str = "highwater.unwritten";
 /// Opens in place of a script that is gone, because another run could be mistaken for it.
@@ -20,14 +22,31 @@ pub struct Entry {
     pub link: String,
     /// Whether the editor's text is gone, so that `link` has only what the address holds.
     pub has_lost_text: bool,
+    /// Whether Keep sending goes on extending the traffic. A link plays its script as written.
+    pub extends_traffic: bool,
 }
 
 impl Entry {
-    pub fn new(link: String) -> Entry {
+    pub fn new(link: String, extends_traffic: bool) -> Entry {
         Entry {
             link,
             has_lost_text: false,
+            extends_traffic,
         }
+    }
+
+    fn parse(stored: &str) -> Entry {
+        let link = stored.strip_suffix(SENDING_SUFFIX);
+        Entry::new(link.unwrap_or(stored).to_owned(), link.is_some())
+    }
+
+    fn print(&self) -> String {
+        let suffix = if self.extends_traffic {
+            SENDING_SUFFIX
+        } else {
+            ""
+        };
+        format!("{}{suffix}", self.link)
     }
 
     /// Reads the entry that the user has just loaded or returned to. Call [`Entry::write`] next,
@@ -42,14 +61,14 @@ impl Entry {
         };
 
         match link {
-            Some(link) => Entry::new(take_unwritten(&link).unwrap_or(link)),
+            Some(link) => Entry::parse(&take_unwritten(&link).unwrap_or(link)),
             None if link::opens_front_page(&query()) => Entry {
-                link: NEW_CLUSTER_QUERY.to_owned(),
                 has_lost_text: true,
+                ..Entry::new(NEW_CLUSTER_QUERY.to_owned(), false)
             },
             None => Entry {
-                link: query() + &history::fragment(),
                 has_lost_text: state.is_some(),
+                ..Entry::new(query() + &history::fragment(), false)
             },
         }
     }
@@ -70,21 +89,21 @@ impl Entry {
             return LONG_LINK_PREFIX.to_owned();
         }
         if self.link.len() <= LONGEST {
-            return self.link.clone();
+            return self.print();
         }
 
         let replaced = if is_new { None } else { history::state() };
-        match long_links::keep(&self.link, replaced.as_deref().and_then(long_link_id)) {
+        match long_links::keep(&self.print(), replaced.as_deref().and_then(long_link_id)) {
             Some(id) => format!("{LONG_LINK_PREFIX}{id}"),
             // The state itself still survives a reload, Back and Forward.
-            None => self.link.clone(),
+            None => self.print(),
         }
     }
 
     /// Keeps `newer` for the user's return to this entry. The entry itself cannot take it, because
     /// the page learns that the user is leaving only when the browser has already moved on.
     pub fn keep_unwritten(&self, newer: &Entry) {
-        let stored = format!("{}\n{}", self.link, newer.link);
+        let stored = format!("{}\n{}", self.print(), newer.print());
         storage::keep_in_tab(UNWRITTEN_STORAGE_KEY, &stored);
     }
 }

@@ -28,6 +28,10 @@ impl Session {
         self.extends_traffic = is_on;
     }
 
+    pub fn extends_traffic(&self) -> bool {
+        self.extends_traffic
+    }
+
     pub(in crate::session) fn keep_sending(&mut self, is_on: bool) {
         match (self.is_sending(), is_on) {
             (false, true) => self.start_traffic(),
