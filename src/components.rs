@@ -19,7 +19,7 @@ pub mod prevention;
 pub mod question;
 pub mod records;
 pub mod reload;
-mod remark;
+pub mod remark;
 pub mod run_key;
 pub mod run_warnings;
 pub mod running_cluster;

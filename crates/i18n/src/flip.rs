@@ -144,6 +144,7 @@ fn describe_interruption(
         before == Interruption::Waiting || before.delay().is_some_and(ClientDelay::is_wait);
 
     let delay = match after {
+        _ if before == Interruption::NothingNew => return say!(text, EffectReadable),
         Interruption::None if was_only_late => return say!(text, EffectNoDelay, traffic),
         Interruption::None => return say!(text, EffectNoStop, traffic),
         Interruption::Ended(_) if !before.is_over() => return say!(text, EffectResumes, traffic),
@@ -160,7 +161,7 @@ fn describe_interruption(
         DelayKind::SlowAcks => say!(text, EffectSlowAcks, time),
         DelayKind::LateRecords => say!(text, EffectLateRecords, time),
         _ if !after.is_over() => say!(text, EffectStoppedFor, traffic, time),
-        DelayKind::Stopped { count: n @ 2.. } => say!(text, EffectStopsOften, traffic, n, time),
+        DelayKind::Stopped { count: 2.. } => say!(text, EffectStopsOften, traffic, time),
         DelayKind::Stopped { .. } | DelayKind::Unavailable => {
             say!(text, EffectStops, traffic, time)
         }

@@ -8,7 +8,7 @@ use highwater_i18n::say;
 use leptos::prelude::*;
 
 use crate::components::script_link::ScriptLink;
-use crate::components::verdict::severity_class;
+use crate::components::verdict::tiles::severity_class;
 use crate::i18n::use_text;
 
 #[component]

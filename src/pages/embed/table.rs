@@ -13,7 +13,7 @@ use leptos::prelude::*;
 
 use super::state::Widget;
 use crate::components::timelines::Timelines;
-use crate::components::verdict::severity_class;
+use crate::components::verdict::tiles::severity_class;
 use crate::i18n::use_text;
 
 #[component]

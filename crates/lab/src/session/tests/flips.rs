@@ -70,14 +70,61 @@ fn each_mechanism_is_told_in_both_directions() {
             replies += &format!("  {}\n", reply(&session));
         }
     }
-    expect![[r#""#]].assert_eq(&replies);
+    expect![[r#"
+        leader-isolated
+          With acks=all, the unreplicated records had no ack yet, so the producer retried them. Nothing is lost, but writes stop 2 times for up to 30 s.
+          With acks=1, the leader acked records before its followers had them. Writes do not stop, but 142 records are lost.
+        acknowledged-by-one
+          With acks=all, the unreplicated records had no ack yet, so the producer reported an error. Nothing is lost, but 1 send fails.
+          With acks=1, the leader acked records before its followers had them. No send fails, but 1 record is lost.
+        leader-freezes
+          With acks=0, the producer never learned that sends did not get through. 172 records are lost.
+          With acks=all, the producer noticed that sends did not get through. Nothing is lost.
+        lost-ack
+          With acks=0, the producer expects no ack, so it never retries. No record is duplicated, but nothing is confirmed.
+          With acks=all, the producer retries a send that gets no ack. Writes are confirmed, but 1 record is duplicated.
+        follower-stops-at-min-isr-3
+          With acks=1, the leader takes writes even while the ISR is below its minimum. Writes do not stop, but an acked record had only 1 copy.
+          With acks=all, the leader refuses writes while the ISR is below its minimum. Every acked record had at least 3 copies, but writes stay stopped.
+        follower-restarts
+          With acks=1, writes did not wait for broker 2. Writes do not stop, but an acked record had only 1 copy.
+          With acks=all, acks waited for broker 2, which was still in the ISR. Every acked record had at least 2 copies, but writes stop for 10 s.
+        four-toggles-traffic
+          With min.insync.replicas=3, the 2 brokers left in sync were too few for an ack. Nothing is lost, but writes stop for 28.5 s instead of 15.5 s.
+          With min.insync.replicas=2, the 2 brokers left in sync were enough for an ack. Writes stop for 15.5 s instead of 28.5 s, but 10 records are lost.
+        four-toggles-traffic
+          With min.insync.replicas=1, the 1 broker left in sync was enough for an ack. Writes stop for 9.6 s instead of 15.5 s, but 20 records are lost instead of 10.
+          With min.insync.replicas=2, the 1 broker left in sync was too few for an ack. 10 records are lost instead of 20, but writes stop for 15.5 s instead of 9.6 s.
+        follower-stops-with-acks-1
+          With min.insync.replicas=3, the 2 brokers left in sync were too few to commit records, even with acks=1. Nothing new becomes readable.
+          With min.insync.replicas=2, the 2 brokers left in sync were enough to commit records. Reads do not stop.
+        elr-member-lacks-records
+          With min.insync.replicas=3, broker 3 stayed eligible after it left the ISR, and was elected. 25 records are lost.
+          With min.insync.replicas=1, broker 3 could not be elected safely once it had left the ISR. Nothing is lost.
+        four-toggles-traffic
+          With unclean election off, the controller waited rather than elect out-of-sync broker 2. Nothing is lost, but writes stop for 23.1 s instead of 15.5 s.
+          With unclean election on, the controller elected out-of-sync broker 2. Writes stop for 15.5 s instead of 23.1 s, but 10 records are lost.
+        state-e
+          With unclean election on, the controller elected out-of-sync broker 3. The partition has a leader again, but 2 records are lost.
+          With unclean election off, the controller waited rather than elect out-of-sync broker 3. Nothing is lost so far, but the partition is left without a leader.
+        four-toggles-traffic
+          With ELR on, broker 3 stayed eligible after it left the ISR, and was elected. Nothing is lost.
+          With ELR off, broker 3 could not be elected safely once it had left the ISR. 10 records are lost.
+        crashed-replicas-return
+          With ELR on, the controller passed over broker 2, because it had crashed. Writes stay stopped.
+          With ELR off, broker 2 was elected although it had crashed. Writes resume.
+        four-toggles
+          With ELR on, broker 3 stayed eligible after it left the ISR, and was elected. Nothing is lost.
+          With ELR off, broker 3 could not be elected safely once it had left the ISR. 1 record is lost.
+    "#]].assert_eq(&replies);
 }
 
 #[test]
 fn giving_up_idempotence_is_the_mechanism_of_a_duplicate() {
     let mut session = open("set client=java\nat 10ms produce lose=response");
     session.apply(set("acks", "1"));
-    expect![[r#""#]].assert_eq(&reply(&session));
+    expect!["With acks=1, the producer gives up idempotence. 1 record is duplicated."]
+        .assert_eq(&reply(&session));
 }
 
 #[test]
@@ -107,7 +154,6 @@ fn nine_in_ten_flips_of_the_library_get_a_mechanism() {
             }
         }
     }
-    println!("{explained} of {changed}");
     assert!(explained * 10 >= changed * 9, "{explained} of {changed}");
 }
 
@@ -135,7 +181,13 @@ fn a_live_reply_grows_with_what_has_happened() {
         session.apply(Command::Seek(at(ms)));
         replies += &format!("{ms}: {}", short_answer(&session));
     }
-    expect![[r#""#]].assert_eq(&replies);
+    expect![[r#"
+        0: No loss up to now | Writes and reads: running | With acks=all, the leader acknowledges a write once every in-sync replica has it.
+        2000: No loss up to now | Writes and reads: running | With acks=all, the leader acks a record only once every in-sync replica has it. Every acked record had at least 3 copies.
+        6000: Writes: stopped for 2 s | Reads: nothing new for 2 s | With acks=all, acks waited for broker 2, which was still in the ISR. Every acked record had at least 3 copies, but writes have been stopped for 2 s.
+        12000: Writes: stopped for 8 s | Reads: nothing new for 8 s | With acks=all, acks waited for broker 2, which was still in the ISR. Every acked record had at least 3 copies, but writes have been stopped for 8 s instead of 4 s.
+        22000: No loss up to now | Writes and reads: running | With acks=all, the unreplicated records had no ack yet, so the producer retried them. Nothing is lost, but writes stop for 12.6 s instead of 8.6 s.
+    "#]].assert_eq(&replies);
 
     let reopened = Session::from_link(&session.link(None));
     assert_eq!(reply(&reopened), reply(&session));
@@ -166,50 +218,35 @@ fn the_result_is_the_worst_tile_or_the_one_that_a_flip_changed() {
     for query in ["scenario=four-toggles&b.elr=on", "script=produce~kil_1"] {
         answers += &short_answer(&Session::from_link(&format!("?{query}&v=1")));
     }
-    expect![[r#""#]].assert_eq(&answers);
+    expect![[r#"
+        m2 lost after its ack | Writes and reads: stopped for 10.1 s | Unclean election made broker 2 the leader although it did not have m2. Broker 3 had m2, but it had left the ISR, and ELR was off.
+        Nothing lost | Writes and reads: stopped for 10.1 s | With ELR on, broker 3 stayed eligible after it left the ISR, and was elected. Nothing is lost.
+        Writes: still stopped | Reads: still stopped | With unclean election off, the controller waited rather than elect out-of-sync broker 2. Nothing is lost so far, but writes stay stopped.
+        Writes: stopped for 10.9 s | Reads: up to 10.7 s late | Broker 3 stalled, and writes and reads waited for it to leave the ISR (replica.lag.time.max.ms = 10 s, checked every 5 s).
+        m1 duplicated | Writes and reads: never stopped | The producer resent a write that was already in the log, and without enable.idempotence the leader cannot recognize a retry.
+        No loss up to now | Writes and reads: running | With acks=1, the leader acknowledges a write without waiting for any follower.
+        Writes: stopped for 4 s | Reads: nothing new for 8 s | Writes and reads wait for a new leader, because broker 1 is down. The controller notices only when the broker's session expires (broker.session.timeout.ms).
+        7 records lost | Writes and reads: running | With acks=1, the old leader acknowledged m8–m14 without waiting for its followers, then crashed. Those records were never committed, because broker 2 had not fetched them.
+        m2 lost after its ack | Nothing lost | With ELR on, broker 3 stayed eligible after it left the ISR, and was elected. Nothing is lost.
+        Data: unknown (the script has errors)
+    "#]].assert_eq(&answers);
 }
 
 #[test]
 fn a_list_of_faults_never_stands_alone() {
     let session = open("at 0 produce\nat 1s kill 2,3\nat 15s produce");
     let figure = ShortAnswer::for_figure(&Text::english(), &session, Parts::ALL);
-    expect![[r#""#]].assert_eq(&figure.reason.join(" "));
-    expect![[r#""#]].assert_eq(&short_answer(&session));
+    expect!["Writes have been stopped since 1 s: the ISR is now below min.insync.replicas=2."]
+        .assert_eq(&figure.reason.join(" "));
+    expect![[r#"
+        Writes: still stopped | Reads: nothing new becomes readable | Brokers 2 and 3 crashed. Writes have been stopped since 1 s: the ISR is now below min.insync.replicas=2.
+    "#]].assert_eq(&short_answer(&session));
 }
 
 #[test]
 fn the_reason_is_about_an_endless_outage_rather_than_a_duplicate() {
     let session = open("set retries=3\nat 0 produce lose=response\nat 40s kill 1,2,3");
-    expect![[r#""#]].assert_eq(&short_answer(&session));
-}
-
-#[test]
-#[ignore]
-fn zz_sweep() {
-    for entry in library::entries() {
-        let session = Session::new(entry.id);
-        for flipped in Toggle::ALL.into_iter().flat_map(|it| flips(&session, it)) {
-            let differs = highwater_summary::trial::AnswerDiff::new(
-                session.result().answer(),
-                flipped.result().answer(),
-            )
-            .most_serious_differing_part();
-            match flipped.flip() {
-                Some(f) => println!(
-                    "{} {}: {}",
-                    if f.mechanism.is_some() {
-                        "OK"
-                    } else {
-                        "NOMECH"
-                    },
-                    entry.id,
-                    reply(&flipped)
-                ),
-                None if differs.is_some() => {
-                    println!("NOREPLY {} {differs:?} {:?}", entry.id, flipped.link(None))
-                }
-                None => {}
-            }
-        }
-    }
+    expect![[r#"
+        Writes: still stopped | Reads: still stopped | Brokers 1, 2 and 3 crashed. Writes and reads have been stopped since 40 s: no leader can now be elected without each of brokers 2 and 3, because the whole ELR crashed.
+    "#]].assert_eq(&short_answer(&session));
 }

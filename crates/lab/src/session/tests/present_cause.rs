@@ -3,10 +3,9 @@
 use highwater_i18n::answer::format_part;
 use highwater_i18n::{Text, every_language};
 use highwater_summary::Part;
-use highwater_summary::prevention::Problem;
 
+use super::at;
 use super::one_account::incident;
-use super::{at, set};
 use crate::session::present::Present;
 
 const PAUSED: &str = "at 4.3s pause-fetch 3";
