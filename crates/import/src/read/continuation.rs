@@ -55,7 +55,8 @@ fn ends_path(before: &str, word: &str) -> bool {
 /// Whether a line is a warning or a log line, such as `WARN[0000] compose.yml: …`. A filter such as
 /// `grep Isr:` only quotes one.
 fn is_message(line: &str) -> bool {
-    (line.contains(": ") || line.starts_with('[')) && !line.contains("grep ")
+    (line.contains(": ") || line.contains(" is not ") || line.starts_with('['))
+        && !line.contains("grep ")
 }
 
 /// Whether a line starts like a command: with a name or a path in lower case.

@@ -55,7 +55,9 @@ impl Module {
         };
         // The page joins the files that the user adds, with a separator between them.
         let files = sources.iter().enumerate().flat_map(|(index, source)| {
-            source.text.split("\n---\n").map(move |text| (index, text))
+            let parts = source.text.split("\n---\n");
+            let parts = parts.flat_map(|part| part.split("\n---\r\n"));
+            parts.map(move |text| (index, text))
         });
         if files.clone().nth(1).is_none() {
             return module;

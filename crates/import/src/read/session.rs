@@ -212,14 +212,20 @@ impl Terminal {
     }
 
     /// The line directly below a command, if it is a further command. It cannot be output if the
-    /// command prints nothing like it, or if a Kafka command without a prompt is yet to come.
+    /// command prints nothing like it, if a Kafka command without a prompt is yet to come,
+    /// or if it has options or a pipe. A leading `#` may be root's prompt.
     fn find_pasted_command(&self, command: &Command, below: &[Line]) -> Option<Location> {
         let may_be_command = |line: &&Line| {
             Some(line.indent()) == self.margin
                 && continuation::may_be_command(line.text)
                 && kind_shown(line).is_none()
         };
-        let first = below.first().filter(may_be_command)?;
+        let first = below.first()?;
+        let text = first.text.trim_start_matches("# ");
+        let has_syntax = text.contains(" --") || text.contains(" | ");
+        if !may_be_command(&&Line { text, ..*first }) || (first.is_comment() && !has_syntax) {
+            return None;
+        }
 
         let mut block = below
             .iter()
@@ -229,7 +235,8 @@ impl Terminal {
             self.is_kafka_command(line.text, line.indent())
                 && self.prompts.strip(line.text).is_none()
         });
-        let is_pasted = command.has_known_output() || (precedes_query && !self.expects_paths);
+        let is_pasted =
+            command.has_known_output() || ((precedes_query || has_syntax) && !self.expects_paths);
         (command.is_typed && is_pasted).then_some(first.at)
     }
 
@@ -286,7 +293,7 @@ impl Terminal {
             .or(prompt::strip_common(text))
             .or(after_angle)
             .or(obvious)
-            .or((self.pasted_command == Some(line.at)).then_some(text))
+            .or((self.pasted_command == Some(line.at)).then(|| text.trim_start_matches("# ")))
     }
 
     fn starts_command(&self, line: &Line) -> bool {

@@ -244,7 +244,10 @@ fn a_correction_does_not_spread_to_a_topic_that_is_added_later() {
     let edits = [row.expect("its min ISR").correction("1")];
 
     let report = try_import(&(payments + &topic("orders", "1,2")), &edits).expect("a report");
-    let rows = report.settings.iter().filter(|row| !row.topics.is_empty());
+    let rows = report
+        .settings
+        .iter()
+        .filter(|row| row.name == "min.insync.replicas");
     let rows: Vec<_> = rows
         .map(|row| format!("{:?}={}", row.topics, row.value))
         .collect();

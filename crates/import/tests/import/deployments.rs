@@ -201,9 +201,11 @@ fn each_node_of_a_compose_cluster_needs_its_own_id() {
             .replace("ID: 3", "ID: ${ID:-2}")
             .replace("@kafka", "@host"),
     );
-    check(conflict, &format!("{file}    scale: 2\n"));
+    let per_container = file.replace("./data3", "data-{{.Task.Slot}}");
+    check(conflict, &format!("{per_container}    scale: 2\n"));
 
     let second_cluster = file.replace("services:\n", "").replace("kafka-", "mirror-");
+    let second_cluster = second_cluster.replace("./data", "./mirror");
     check(PASSES, &(file + &second_cluster));
 
     let report = import(&read("duplicate-node-id.yml"));
