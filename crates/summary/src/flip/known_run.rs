@@ -199,10 +199,9 @@ fn present_interruption(
     let stopped = Interruption::Stopped(growing.and_then(|it| it.as_shown_at(now)));
 
     match history.state(service, now) {
-        ServiceState::AtReplacedLeader(_) => Interruption::None,
         ServiceState::Stopped(_) => stopped,
         _ if growing.is_some_and(|it| it.kind == DelayKind::NothingNew) => stopped,
         ServiceState::Delayed(_) => Interruption::Waiting,
-        ServiceState::Running => delay.map_or(Interruption::None, Interruption::Ended),
+        ServiceState::Running | ServiceState::AtReplacedLeader(_) => delay.map_or(Interruption::None, Interruption::Ended),
     }
 }

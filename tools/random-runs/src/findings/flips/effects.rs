@@ -93,7 +93,11 @@ fn is_interrupted(side: &Side<'_>, service: Service, claim: Interruption) -> boo
         };
     };
 
-    let is_shown = format!("{} {}", tile.value, tile.note).contains(&duration(delay.length()));
+    // A live tile has one note, so a later problem displaces the duration that it has shown.
+    let has_ended = side.present.is_some_and(|now| delay.period.end <= Some(now.at));
+    let is_displaced = has_ended && claim.is_over() && tile.severity >= Severity::Warning;
+    let words = format!("{} {}", tile.value, tile.note);
+    let is_shown = is_displaced || words.contains(&duration(delay.length()));
     if service == Service::Reads || !matches!(delay.kind, DelayKind::Stopped { .. }) {
         return is_shown;
     }
