@@ -25,7 +25,7 @@ export async function load() {
   for (const [name, url] of Object.entries({ "lab link": LINK, widget: WIDGET })) {
     await withPage({ mbit: 9, rtt: 60 }, async (page) => {
       await page.goto(url, { waitUntil: "commit" });
-      report(`${name} to answer (ms)`, await timeOf(page, "html[data-app=ready] .answer"));
+      report(`${name} to answer (ms)`, await timeOf(page, "html[data-app=ready] :is(.answer, .verdict-brief)"));
     });
   }
 }
@@ -121,9 +121,10 @@ export function longRun() {
     await page.getByRole("tab", { name: "Script" }).click();
     await page.getByRole("textbox", { name: "Script text" }).fill(await readFile("core/examples/long-run.hw", "utf8"));
     await page.getByRole("heading", { name: "Ten thousand events" }).waitFor();
-    await page.getByRole("tab", { name: "Timelines" }).click();
+    // In 0.2.0, the views are radio buttons in the tab Timelines.
+    await page.getByRole("tab", { name: /^(Timelines|Charts)/ }).click();
     for (const view of ["Steps", "Charts"]) {
-      await page.getByRole("radio", { name: view }).check();
+      await page.getByRole("radio", { name: view }).or(page.getByRole("tab", { name: view })).click();
       const slider = page.locator("input[type=range]");
       await slider.fill("0");
       report(`scrubbing ${view}, p95 frame (ms)`, await slider.evaluate(frameTime));
