@@ -164,8 +164,9 @@ fn live_rows_start_with_room_for_thirty_records() {
         session.apply(Command::Seek(at(ms)));
         session.stage_context(session.result(), Parts::ALL).columns
     };
-    assert_eq!([2_000, 14_900].map(&mut columns_at), [30, 30]);
-    assert!(columns_at(15_100) >= 60);
+    assert_eq!([2_000, 15_400].map(&mut columns_at), [30, 30]);
+    // The 31st record is sent at 15.5 s.
+    assert_eq!(columns_at(15_600), 60);
 }
 
 #[test]
