@@ -29,7 +29,8 @@ pub fn wrapped(previous: &str, next: &str, width: usize) -> Option<Continuation>
     let may_split_word = previous.len() == width && !shell::breaks_between_words(before, after);
     let is_program =
         program::is_known(first_word) && !(may_split_word && ends_path(before, first_word));
-    if is_program || is_message(after) || is_plain_command(after) {
+    let is_other_command = is_plain_command(after) && !is_cut_short(before, after);
+    if is_program || is_other_command || is_message(after) {
         return None;
     }
 
@@ -50,6 +51,13 @@ fn ends_path(before: &str, word: &str) -> bool {
     let is_whole_path = word.starts_with(['/', '.', '~', '$']) || word.starts_with("bin/");
     (start.ends_with('.') && word == "sh")
         || (start.contains('/') && word.contains('/') && !is_whole_path)
+}
+
+/// Whether a line ends inside or after an option, or in the first word after a pipe.
+fn is_cut_short(before: &str, after: &str) -> bool {
+    let mut words = before.rsplit(' ');
+    let is_open = words.next().is_some_and(|it| it.starts_with('-')) || words.next() == Some("|");
+    is_open && !shell::breaks_between_words(before, after)
 }
 
 /// Whether a line is a warning or a log line, such as `WARN[0000] compose.yml: …`. A filter such as
