@@ -68,7 +68,9 @@ pub fn Panels() -> impl IntoView {
     let page = use_page();
 
     let content = move || match page.panel.get() {
-        Panel::Timeline(TimelineView::Charts) => view! { <BoxedCharts is_in_lab=true /> }.into_any(),
+        Panel::Timeline(TimelineView::Charts) => {
+            view! { <BoxedCharts is_in_lab=true /> }.into_any()
+        }
         Panel::Timeline(_) => view! { <Timelines has_switch=false is_in_lab=true /> }.into_any(),
         Panel::Messages => view! { <MessagesView /> }.into_any(),
         Panel::Script => view! { <ScriptView /> }.into_any(),

@@ -58,9 +58,9 @@ fn a_long_gap_takes_a_third_of_the_axis_and_the_rest_is_to_scale() {
     assert_eq!((from, to), (Millis(39), Millis(10_125)));
     assert!((lab.fraction(to) - lab.fraction(from) - 1.0 / 3.0).abs() < 1e-9);
 
-    let ten_ms = |at: Millis| lab.fraction(at.plus(Millis(10))) - lab.fraction(at);
-    assert!((ten_ms(Millis(0)) - ten_ms(to)).abs() < 1e-9);
-    assert!(ten_ms(to) > 0.03);
+    let five_ms = |at: Millis| lab.fraction(at.plus(Millis(5))) - lab.fraction(at);
+    assert!((five_ms(Millis(0)) - five_ms(to)).abs() < 1e-9);
+    assert!(five_ms(to) > 0.03);
 
     let drawing = lab.svg_within(0, 1_318, 165);
     assert!(draws(&drawing, "10.1 s later") && draws(&drawing, "chart-break"));

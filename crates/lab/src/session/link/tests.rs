@@ -142,7 +142,7 @@ fn the_messages_view_round_trips() {
     let timelines = session.link(None);
     session.apply(Command::ShowMessages(true));
     let link = round_trip(&session);
-    assert_eq!(link, timelines.replace("v=1", "view=messages&at=end&v=1"));
+    assert_eq!(link, timelines.replace("v=1", "at=end&view=messages&v=1"));
     assert!(Session::from_link(&link).messages);
     // Back to a link of the timelines.
     session.apply(Command::OpenLink(timelines));

@@ -72,7 +72,7 @@ fn each_mechanism_is_told_in_both_directions() {
     }
     expect![[r#"
         leader-isolated
-          With acks=all, the unreplicated records had no ack yet, so the producer retried them. Nothing is lost, but writes stop 2 times for up to 30 s.
+          With acks=all, the unreplicated records had no ack yet, so the producer retried them. Nothing is lost, but writes stop for up to 30 s.
           With acks=1, the leader acked records before its followers had them. Writes do not stop, but 142 records are lost.
         acknowledged-by-one
           With acks=all, the unreplicated records had no ack yet, so the producer reported an error. Nothing is lost, but 1 send fails.
@@ -90,14 +90,14 @@ fn each_mechanism_is_told_in_both_directions() {
           With acks=1, writes did not wait for broker 2. Writes do not stop, but an acked record had only 1 copy.
           With acks=all, acks waited for broker 2, which was still in the ISR. Every acked record had at least 2 copies, but writes stop for 10 s.
         four-toggles-traffic
-          With min.insync.replicas=3, the 2 brokers left in sync were too few for an ack. Nothing is lost, but writes stop for 28.5 s instead of 15.5 s.
-          With min.insync.replicas=2, the 2 brokers left in sync were enough for an ack. Writes stop for 15.5 s instead of 28.5 s, but 10 records are lost.
+          With min.insync.replicas=3, only 2 brokers were left in sync, too few for an ack. Nothing is lost, but writes stop for 28.5 s instead of 15.5 s.
+          With min.insync.replicas=2, just 2 in-sync brokers were enough for an ack. Writes stop for 15.5 s instead of 28.5 s, but 10 records are lost.
         four-toggles-traffic
-          With min.insync.replicas=1, the 1 broker left in sync was enough for an ack. Writes stop for 9.6 s instead of 15.5 s, but 20 records are lost instead of 10.
-          With min.insync.replicas=2, the 1 broker left in sync was too few for an ack. 10 records are lost instead of 20, but writes stop for 15.5 s instead of 9.6 s.
+          With min.insync.replicas=1, just 1 in-sync broker was enough for an ack. Writes stop for 9.6 s instead of 15.5 s, but 20 records are lost instead of 10.
+          With min.insync.replicas=2, only 1 broker was left in sync, too few for an ack. 10 records are lost instead of 20, but writes stop for 15.5 s instead of 9.6 s.
         follower-stops-with-acks-1
-          With min.insync.replicas=3, the 2 brokers left in sync were too few to commit records, even with acks=1. Nothing new becomes readable.
-          With min.insync.replicas=2, the 2 brokers left in sync were enough to commit records. Reads do not stop.
+          With min.insync.replicas=3, only 2 brokers were left in sync, too few to commit records, even with acks=1. Nothing new becomes readable.
+          With min.insync.replicas=2, just 2 in-sync brokers were enough to commit records. New records become readable.
         elr-member-lacks-records
           With min.insync.replicas=3, broker 3 stayed eligible after it left the ISR, and was elected. 25 records are lost.
           With min.insync.replicas=1, broker 3 could not be elected safely once it had left the ISR. Nothing is lost.

@@ -280,7 +280,9 @@ fn a_short_answer_is_unknown_while_the_script_has_errors() {
         ),
     ] {
         let (session, options) = Session::of_widget(&format!("?script={script}&answer=short&v=1"));
-        let ShortAnswer { results, reason, .. } = ShortAnswer::for_figure(&text, &session, Parts::ALL);
+        let ShortAnswer {
+            results, reason, ..
+        } = ShortAnswer::for_figure(&text, &session, Parts::ALL);
         let words: Vec<_> = results.iter().map(|(words, _)| words.as_str()).collect();
         assert_eq!((&words, reason.len()), (&expected, 0), "{script}");
 

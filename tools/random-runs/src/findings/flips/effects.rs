@@ -94,7 +94,9 @@ fn is_interrupted(side: &Side<'_>, service: Service, claim: Interruption) -> boo
     };
 
     // A live tile has one note, so a later problem displaces the duration that it has shown.
-    let has_ended = side.present.is_some_and(|now| delay.period.end <= Some(now.at));
+    let has_ended = side
+        .present
+        .is_some_and(|now| delay.period.end <= Some(now.at));
     let is_displaced = has_ended && claim.is_over() && tile.severity >= Severity::Warning;
     let words = format!("{} {}", tile.value, tile.note);
     let is_shown = is_displaced || words.contains(&duration(delay.length()));
@@ -102,15 +104,19 @@ fn is_interrupted(side: &Side<'_>, service: Service, claim: Interruption) -> boo
         return is_shown;
     }
 
-    // An outage begins after the last ack, and only `acks=all` counts if a script mixes values.
+    // No send of an outage is acknowledged well before its end. Only `acks=all` counts if a script
+    // mixes values.
     let run = &side.result.run;
     let uses_all = side.history.sends.values().any(|it| it.1 == Acks::All);
     let mut acks = side.history.acks.iter();
     is_shown
         && !acks.any(|ack| {
+            let sent = side.result.verdict.records[ack.records.start as usize - 1]
+                .sent
+                .at;
             let at = run.events[ack.sent.0 as usize].at;
             (ack.acks == Acks::All || !uses_all)
-                && at > delay.period.start
+                && sent > delay.period.start
                 && Some(at.plus(highwater_summary::LONG_WAIT)) < delay.period.end
         })
 }
