@@ -8,7 +8,7 @@ use web_sys::Element;
 
 use crate::browser::fit::{fold_last, shrink_to_fit, unfold_all};
 use crate::components::live::{cause_by_sentence, use_causes};
-use crate::components::remark::SettingChangeRemark;
+use crate::components::remark::{SettingChangeRemark, UndoFlip};
 use crate::components::verdict::full::FullVerdict;
 use crate::components::verdict::tiles::{Tile, TileView};
 use crate::i18n::use_text;
@@ -74,6 +74,7 @@ pub fn RunningAnswer(
                 <span role="status" aria-live="polite" aria-label=say!(text, LiveCauseLabel)>
                     {move || causes.get().into_iter().map(cause_by_sentence).collect_view()}
                 </span>
+                <Show when=move || !lab.is_live.get()><UndoFlip /></Show>
                 <button
                     type="button"
                     class="link"
