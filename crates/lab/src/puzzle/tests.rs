@@ -174,7 +174,7 @@ fn the_opening_words_state_the_facts_of_the_run() {
             opening.explanation
         ],
         [
-            "A simulated cluster of three brokers gets two records a second. Then things go wrong.",
+            "Three simulated brokers get two records a second. Then things go wrong.",
             "Yes: 10 acknowledged records are lost.",
             "Broker 2 missed ten records. The leader crashed, and broker 2 was elected anyway.",
         ]
