@@ -35,8 +35,8 @@ const SUBJECTS: [&str; 10] = [
     "service",
     "zookeeper",
 ];
-/// The words after which the next one is a topic's name.
-const NAME_LABELS: [&str; 5] = ["topic", "--topic", "name", "topicname", "--entity-name"];
+/// The words, besides a command's options, after which the next one is a name.
+const NAME_LABELS: [&str; 3] = ["topic", "name", "topicname"];
 
 pub fn is_reported(line: &str) -> bool {
     // A search or a script only quotes the words.
@@ -63,7 +63,11 @@ pub fn is_reported(line: &str) -> bool {
         [word, ..] if PROCESS_ENDINGS.contains(word) => true,
         rest => OTHER_ENDINGS.iter().any(|it| starts_with(rest, it)) && is_about_node(),
     };
-    let is_name = |index: usize| index > 0 && NAME_LABELS.contains(&words[index - 1]);
+    let is_label = |word: &str| {
+        NAME_LABELS.contains(&word)
+            || (word.starts_with('-') && word.ends_with(char::is_alphabetic))
+    };
+    let is_name = |index: usize| index > 0 && is_label(words[index - 1]);
     (0..words.len()).any(|index| says_so(index) && !is_name(index)) || has_failure_status(line)
 }
 
