@@ -1,8 +1,12 @@
 // Locators and actions for the lab page.
-import type { FrameLocator, Locator, Page } from "@playwright/test";
+import { expect, type FrameLocator, type Locator, type Page } from "@playwright/test";
 
 export const verdict = (page: Page) => page.getByRole("status", { name: "Verdict" });
 export const presentCause = (scope: Page | FrameLocator) => scope.getByRole("status", { name: "Present cause" });
+export const hint = (page: Page) => page.getByRole("status", { name: "Hint" });
+/** The stage has one for each run. */
+export const clusters = (page: Page) => page.getByRole("group", { name: "Cluster", exact: true });
+export const stageSentence = (page: Page) => page.locator(".lab-sentence");
 export const playhead = (page: Page) => page.getByRole("slider").and(page.locator("input"));
 /** The time on the player's clock. */
 export const seconds = async (scope: FrameLocator | Locator) => Number.parseFloat(await scope.locator(".player-clock").innerText());
@@ -12,6 +16,34 @@ export const timelines = (page: Page) => page.getByRole("group", { name: "Timeli
 export const story = (scope: Page | FrameLocator) => scope.getByRole("table", { name: "Story" });
 export const button = (scope: Page | Locator, name: string | RegExp) => scope.getByRole("button", { name, exact: true });
 export const showTab = (page: Page, name: string) => page.getByRole("tab", { name }).click();
+
+export const selectedTab = (page: Page) => page.getByRole("tab", { selected: true });
+/** Scrolls the page to the panel below the stage, which leaves the panel's own scrolling alone. */
+export const scrollToPanel = (page: Page) => page.getByRole("tabpanel").evaluate((panel) => panel.scrollIntoView({ block: "end" }));
+
+export async function startNew(page: Page) {
+  await title(page).getByRole("button").click();
+  await button(page.getByRole("dialog"), /^New /).click();
+  await expect(page.getByRole("dialog")).toHaveCount(0);
+}
+
+export async function openFullVerdict(page: Page): Promise<Locator> {
+  await button(page, "Full verdict").click();
+  const dialog = page.getByRole("dialog", { name: "Full verdict" });
+  await expect(dialog).toBeVisible();
+  return dialog;
+}
+
+/** Opens Full verdict for as long as `read` takes. */
+export async function withFullVerdict<T>(page: Page, read: (dialog: Locator) => Promise<T>): Promise<T> {
+  const dialog = await openFullVerdict(page);
+  const result = await read(dialog);
+  await button(dialog, "Close").click();
+  await expect(button(page, "Full verdict")).toBeFocused();
+  return result;
+}
+
+export const expectInFullVerdict = (page: Page, words: string | RegExp) => withFullVerdict(page, (dialog) => expect(dialog).toContainText(words));
 
 export async function showDetails(page: Page, name: string) {
   await showTab(page, "Details");

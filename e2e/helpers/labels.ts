@@ -2,7 +2,7 @@
 import type { Page } from "@playwright/test";
 
 export const labelFaults = (page: Page): Promise<string[]> =>
-  page.locator(".timelines-scroll, .front-charts").first().evaluate((root) => {
+  page.locator(".timelines-scroll, .chart-panel, .front-charts").first().evaluate((root) => {
     root.scrollTo(0, 0);
     const faults: string[] = [];
     // With many brokers the lanes scroll under the clients' lanes by design.
@@ -16,7 +16,8 @@ export const labelFaults = (page: Page): Promise<string[]> =>
     for (let node = walker.nextNode(); node; node = walker.nextNode()) {
       const [text, parent] = [node.textContent?.trim(), node.parentElement];
       if (!text || !parent || isClipped(parent)) continue;
-      if (parent.closest("[hidden], .unseen")) continue;
+      // The lab's line of values is a tooltip.
+      if (parent.closest("[hidden], .unseen, .chart-values")) continue;
       if (parent.closest(".tl-pair .tl-side, .seg + * .tl-chart, .seg")?.checkVisibility() === false) continue;
       const range = document.createRange();
       range.selectNode(node);

@@ -1,7 +1,7 @@
 // The manual's pictures. Each test follows the manual's instructions, and saves the picture that its title names.
 import { readFileSync } from "node:fs";
 import type { Locator, Page } from "@playwright/test";
-import { button, editor, frontAnswer, LAB, playhead, showDetails, showTab, storyLink, toggle, verdict } from "../helpers/lab";
+import { button, editor, frontAnswer, LAB, playhead, scrollToPanel, showDetails, showTab, startNew, storyLink, toggle, verdict } from "../helpers/lab";
 import { expect, open, ready, test } from "../helpers/page";
 import { openBuilder, snippetOf } from "../helpers/share";
 import { continueButton, sentence } from "../helpers/walkthrough";
@@ -31,6 +31,11 @@ function picture(name: string, height: number, prepare: (page: Page) => Promise<
   });
 }
 
+async function panel(page: Page): Promise<Locator> {
+  await scrollToPanel(page);
+  return page.getByRole("tabpanel");
+}
+
 async function openExample(page: Page, name: string) {
   await open(page, "?script=0_produce&v=1");
   await showTab(page, "Script");
@@ -51,7 +56,7 @@ picture("elr-on", 820, async (page) => {
   await toggle(page, "Eligible leaders (ELR)", "on").check();
   await storyLink(page).click();
   await playhead(page).press("End");
-  await expect(verdict(page)).toContainText("nothing lost");
+  await expect(verdict(page)).toContainText("Nothing lost");
   return page;
 });
 
@@ -68,7 +73,7 @@ picture("lab", 800, async (page) => {
   const reaches = (seconds: number) =>
     expect.poll(async () => Number.parseFloat(await page.locator(".player-clock").innerText()), SLOW).toBeGreaterThan(seconds);
   await open(page, LAB);
-  await button(page, "New").click();
+  await startNew(page);
   await page.getByRole("switch", { name: "Keep sending" }).click();
   await reaches(4);
   await button(group(page, "Broker 1"), "Crash").click();
@@ -80,11 +85,11 @@ picture("lab", 800, async (page) => {
   return page;
 });
 
-picture("comparison", 900, async (page) => {
+picture("comparison", 1100, async (page) => {
   await openExample(page, "restart.hw");
   await button(page, "Compare").click();
   await button(group(page, "min.insync.replicas"), "vs 3").click();
-  await showTab(page, "Timelines");
+  await showTab(page, "Story");
   return page;
 });
 
@@ -99,27 +104,27 @@ picture("record-rows", 640, async (page) => {
   return group(page, "Cluster");
 });
 
-picture("story", 620, async (page) => {
+picture("story", 1200, async (page) => {
   await openExample(page, "crash.hw");
-  await showTab(page, "Timelines");
-  return page.getByRole("tabpanel");
+  await showTab(page, "Story");
+  return panel(page);
 });
 
 for (const { view, run, height } of [
   { view: "steps", run: "script=0_produce", height: 640 },
-  { view: "charts", run: "scenario=stalled-follower", height: 740 },
+  { view: "charts", run: "scenario=stalled-follower", height: 900 },
   { view: "messages", run: "script=0_produce", height: 1080 },
 ]) {
   picture(view, height, async (page) => {
     await open(page, `?${run}&view=${view}&at=end&v=1`);
-    return page.getByRole("tabpanel");
+    return panel(page);
   });
 }
 
 picture("details", 700, async (page) => {
   await open(page, LAB);
   await showDetails(page, "Records");
-  return page.getByRole("tabpanel");
+  return panel(page);
 });
 
 picture("what-if", 900, async (page) => {

@@ -3,7 +3,7 @@ import { readdirSync } from "node:fs";
 import type { FrameLocator, Page } from "@playwright/test";
 import { expect, fits, height, test, widget } from "../helpers/blog";
 import { clippedText } from "../helpers/clipping";
-import { box, button, LAB, story, timelines, title, verdict } from "../helpers/lab";
+import { box, button, clusters, LAB, scrollToPanel, story, timelines, title, verdict } from "../helpers/lab";
 import { coveredClusterText, labelFaults } from "../helpers/labels";
 import { fits as fitsWindow, open } from "../helpers/page";
 
@@ -21,14 +21,15 @@ async function expectWhole(scope: Page | FrameLocator, place: string): Promise<v
 async function expectWholeLab(page: Page, query: string): Promise<void> {
   await page.setViewportSize(LAPTOP);
   await open(page, `?${query}&v=1`);
-  for (const view of [0, 2]) {
-    await page.locator(".lab-tabbar").getByRole("radio").nth(view).check();
+  for (const [index, view] of ["Charts", "Story"].entries()) {
+    await page.getByRole("tab").nth(index).click();
     for (const size of [PHONE, LAPTOP]) {
       await page.setViewportSize(size);
-      await expectWhole(page, `${query}, view ${view} at ${size.width} px`);
+      await expectWhole(page, `${query}, ${view} at ${size.width} px`);
     }
-    const [panel, player] = [await box(page.getByRole("tabpanel")), await box(page.locator(".lab-playback"))];
-    expect(panel.y + panel.height, `${query}: the playback bar covers the view`).toBeLessThanOrEqual(player.y + 1);
+    await scrollToPanel(page);
+    const [panel, player] = [await box(page.getByRole("tabpanel")), await box(page.locator(".player"))];
+    expect(player.y + player.height, `${query}: the player covers the view`).toBeLessThanOrEqual(panel.y + 1);
   }
 }
 
@@ -78,52 +79,55 @@ test("the check notices a control over a name", async ({ page }) => {
   expect(await coveredClusterText(page)).toContain("Producer / Send a record");
 });
 
-test("sentences that do not fit are counted, and a click shows them @mobile", async ({ page }) => {
+test("a widget's sentences that do not fit are counted, and a click shows them @mobile", async ({ page }) => {
   await page.setViewportSize(PHONE);
-  await open(page, `?${LOSS.replace("~", "~set_enable.idempotence=true~")}&b.acks=all&v=1`);
+  await open(page, "embed.html?scenario=two-restarts&b.version=0.11&v=1");
   await expectWhole(page, "folded");
   const hidden = page.locator(".clamp [data-folded]");
   await expect(hidden.first()).toBeAttached();
   await button(page, `${await hidden.count()} more`).click();
   await expect(hidden).toHaveCount(0);
-  await expect(page.getByText("enable.idempotence is not in force").first()).toBeVisible();
+  await expect(page.getByText("zookeeper.session.timeout.ms").first()).toBeVisible();
   await expectWhole(page, "unfolded");
 });
 
 test("on a short screen Charts keeps its strips and the three timelines, also in A/B", async ({ page }) => {
   await page.setViewportSize(LAPTOP);
   await open(page, `?${LOSS}&b.acks=all&view=charts&v=1`);
-  for (const title of ["Producer acks", "Follower HW lag", "Consumer visibility", "100 s"]) {
-    for (const side of [0, 1]) await expect(timelines(page).getByText(title, { exact: true }).nth(side)).toBeInViewport({ ratio: 0.99 });
+  await scrollToPanel(page);
+  for (const [side, letter] of ["A", "B"].entries()) {
+    const charts = timelines(page).getByRole("slider").nth(side);
+    await expect(charts).toBeInViewport({ ratio: 0.99 });
+    await expect(charts).toContainText(new RegExp(`${letter} Producer acks.*${letter} Follower HW lag.*${letter} Consumer visibility`));
+    await expect(charts.getByText("100 s", { exact: true })).toHaveCount(3);
   }
   await expect(timelines(page).getByText(/^crashed/).first()).toBeInViewport();
 });
 
-test("Charts folds the strips that do not fit, and a button shows them", async ({ page }) => {
+test("on a short screen Charts has a lane for each of six brokers", async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 540 });
   await open(page, "?script=set_replicas=1,2,3,4,5,6~0_produce~1s_kill_1,2,3,4,5,6&view=charts&v=1");
-  const unfold = button(page, "Show the brokers' states");
-  const strip = timelines(page).getByText("HW", { exact: true });
-  await expect(unfold).toBeVisible();
-  await expect(strip).toHaveCount(0);
-  await unfold.click();
-  await expect(strip).toBeVisible();
+  for (const name of [/^HW$/, /^B(roker )?1$/, /^B(roker )?6$/]) {
+    await timelines(page).getByText(name).scrollIntoViewIfNeeded();
+    await expect(timelines(page).getByText(name)).toBeInViewport({ ratio: 0.99 });
+  }
 });
 
-test("on a short screen the playback bar leaves the controller and the legend in view", async ({ page }) => {
+test("on a short screen the player leaves the controller and the legend in view", async ({ page }) => {
   await page.setViewportSize(LAPTOP);
-  await open(page, `?${LOSS}&view=charts&at=50000&v=1`);
-  const cluster = page.locator(".lab-cluster");
+  await open(page, `?${LOSS}&view=charts&at=3000&v=1`);
+  const cluster = clusters(page);
   await expect(cluster.getByRole("list", { name: "Legend" })).toBeInViewport({ ratio: 0.99 });
-  const [left, bar] = [await box(cluster), await box(page.locator(".lab-playback"))];
-  expect(left.x + left.width).toBeLessThanOrEqual(bar.x);
+  const [above, player] = [await box(cluster), await box(page.getByRole("group", { name: "Playback" }))];
+  expect(above.y + above.height).toBeLessThanOrEqual(player.y + 1);
 });
 
-test("on a short screen Story opens at the row that decides the result", async ({ page }) => {
+test("on a short screen Story opens at the playhead's row, which has the loss", async ({ page }) => {
   await page.setViewportSize(LAPTOP);
   await open(page, `?${LOSS}&b.acks=all&v=1`);
+  await scrollToPanel(page);
   await expect(story(page).getByText("m1 lost")).toBeInViewport({ ratio: 0.99 });
-  await expect(page.getByRole("list", { name: "Legend" })).toBeInViewport({ ratio: 0.99 });
+  await expect(page.getByRole("tabpanel").getByText("Legend")).toBeInViewport({ ratio: 0.99 });
 });
 
 for (const [scenario, attributes] of [

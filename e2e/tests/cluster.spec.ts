@@ -1,7 +1,7 @@
 import { readFile } from "node:fs/promises";
 import type { Locator, Page } from "@playwright/test";
 import { expectAccessible, expectContrast } from "../helpers/axe";
-import { box, editor, showTab } from "../helpers/lab";
+import { box, editor, showTab, stageSentence, startNew } from "../helpers/lab";
 import { coveredClusterText } from "../helpers/labels";
 import { expect, fits, open, test } from "../helpers/page";
 
@@ -24,7 +24,7 @@ const finished = (page: Page) => expect(button(player(page), "Play")).toBeVisibl
 test("New, send, crash, restart, send succeeds and gives a script @phone", async ({ page }) => {
   await open(page, LOSS);
   await player(page).getByLabel("Speed").selectOption("8");
-  await press(button(page, "New"));
+  await startNew(page);
   await expect(log(page, 1)).toHaveAccessibleName("HW 0, LEO 0");
   await press(button(page, "Send a record"));
   await finished(page);
@@ -154,14 +154,14 @@ test("a crash shows the session timer, the decision and the new leader, and leav
   await open(page, "?script=0_produce&at=end&v=1");
   await press(button(card(page, "Broker 1"), "Crash"));
   const [controller, successor] = [card(page, "Controller"), card(page, "Broker 2")];
-  await expect(controller.getByRole("timer")).toContainText(/broker 1's session expires in [5-9]/);
+  await expect(card(page, "Broker 1").getByRole("timer")).toContainText(/session expires in [5-9]/);
   // These states last under a second, so they are polled on every frame.
   const shows = async (part: Locator, words: string) =>
     page.waitForFunction(([element, text]) => element?.textContent?.includes(text), [
       await part.elementHandle(),
       words,
     ] as const);
-  await shows(controller, "expires in 1.");
+  await shows(card(page, "Broker 1"), "expires in 1.");
   await shows(successor, "elected");
   await expect(controller).toContainText("elected broker 2 from the ISR");
   await finished(page);
@@ -174,9 +174,9 @@ test("stepping by scene leads to the lost record with whole captions @phone", as
   await player(page).getByRole("slider").press("Home");
   for (let scene = 1; scene <= 8; scene++) {
     await press(button(player(page), "Step forward"));
-    await expect(player(page).locator(".player-caption")).toBeInViewport({ ratio: 0.99 });
+    await expect(stageSentence(page)).toBeInViewport({ ratio: 0.99 });
   }
-  await expect(player(page)).toContainText("Broker 1 restarts");
+  await expect(stageSentence(page)).toContainText("Broker 1 restarts");
   await expect(log(page, 1)).toHaveAccessibleName(/^HW 3, LEO 3/);
   await expectAccessible(page);
   await page.emulateMedia({ colorScheme: "dark" });
@@ -185,7 +185,7 @@ test("stepping by scene leads to the lost record with whole captions @phone", as
 
 test("terms explain themselves on hover, tap and focus @phone", async ({ page, hasTouch }) => {
   await open(page, LOSS);
-  const isr = card(page, "Broker 2").getByText("ISR", { exact: true });
+  const isr = card(page, "Broker 3").getByText("in the ISR", { exact: true });
   const tooltip = page.getByRole("tooltip");
   await (hasTouch ? isr.tap() : isr.hover());
   await expect(tooltip).toContainText("In-sync replicas");

@@ -1,16 +1,18 @@
 // Comparisons say what A and B are, and offer only what the run's Kafka release has.
 import type { Page } from "@playwright/test";
 import { expectAccessible } from "../helpers/axe";
-import { box, button, story, title, toggle, verdict } from "../helpers/lab";
+import { box, button, scrollToPanel, stageSentence, story, title, toggle, verdict } from "../helpers/lab";
 import { expect, fits, open, test } from "../helpers/page";
 
 const runKey = (page: Page) => page.getByRole("group", { name: "The compared runs" }).first();
+/** The names above the stage's two clusters. */
+const runNames = (page: Page) => page.locator(".lab-stage .run-key");
 
 test("Compare offers the release, and no ELR before Kafka 4.0 @phone", async ({ page }) => {
   await open(page, "?scenario=two-restarts&v=1");
   await expect(toggle(page, "ELR", "on")).toBeDisabled();
   await expect(toggle(page, "ELR", "off")).toBeChecked();
-  await expect(button(page, "ELR needs 4.0")).toBeInViewport();
+  await expect(button(page, "ELR needs 4.0")).toBeVisible();
 
   await button(page, "Compare").click();
   const dialog = page.getByRole("dialog");
@@ -18,27 +20,30 @@ test("Compare offers the release, and no ELR before Kafka 4.0 @phone", async ({ 
   await expect(dialog.getByText("ELR")).toHaveCount(0);
   await expectAccessible(page);
   await button(dialog, "vs 0.11").click();
-  await expect(runKey(page)).toHaveText("A Kafka 0.10 B Kafka 0.11");
+  await expect(runNames(page)).toHaveText(["A Kafka 0.10", "B Kafka 0.11"]);
   await expect(title(page)).not.toContainText("Kafka 0.10");
-  await expect(verdict(page)).toContainText(/A m2 lost.*B nothing lost/);
+  await expect(verdict(page)).toContainText(/A m2 lost.*B Nothing lost.*A: Broker 2 truncated.*B: Broker 1 crashed/);
   await fits(page);
 
+  await button(page, "Close B").click();
   await button(page, "Compare").click();
   await dialog.getByLabel("Release of run B").selectOption("4.1");
   await button(dialog, "vs 4.1").click();
-  await expect(runKey(page)).toContainText("B Kafka 4.1, ELR on");
+  await expect(runNames(page).last()).toContainText("B Kafka 4.1, ELR on");
   await expect(toggle(page, "B: ELR", "on")).toBeEnabled();
 
+  await button(page, "Close B").click();
   await button(page, "Compare").click();
   await button(dialog.getByRole("group", { name: "acks" }), "vs 1").click();
-  await expect(page.locator(".lab-toolbar .run-key")).toHaveCount(0);
+  await expect(runNames(page)).toHaveText(["A acks=all", "B acks=1"]);
   await expect(page).not.toHaveURL(/b\.kafka\.version/);
 });
 
-test("the lab's Story opens on both runs of the deciding scene", async ({ page }) => {
+test("the lab's Story opens on the last scene of a comparison", async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 650 });
   await open(page, "?scenario=two-restarts&b.version=0.11&v=1");
-  for (const name of [/^5A/, /^5B/]) await expect(story(page).getByRole("rowheader", { name })).toBeInViewport({ ratio: 0.9 });
+  await scrollToPanel(page);
+  await expect(story(page).getByRole("rowheader").last()).toBeInViewport({ ratio: 0.9 });
 });
 
 test("a disabled ELR stays in the row of a phone's toggles", async ({ page }) => {
@@ -81,22 +86,20 @@ test("view=messages draws Messages in a widget, and view=cluster points to show"
   await expect(page.getByRole("alert")).toContainText("Did you mean `show=cluster`?");
 });
 
-test("Story names the runs whose letters its rows have @phone", async ({ page }) => {
+test("the stage names the runs whose letters Story's rows have", async ({ page }) => {
   await open(page, "?scenario=four-toggles&b.eligible.leader.replicas=on&view=story&v=1");
-  await page.getByRole("tabpanel").evaluate((panel) => panel.parentElement?.scrollIntoView());
-  const runs = runKey(page);
-  await expect(runs).toHaveText("A ELR off B ELR on");
-  await expect(runs).toBeInViewport();
+  await expect(runNames(page)).toHaveText(["A ELR off", "B ELR on"]);
+  for (const part of [...(await runNames(page).all()), story(page)]) await expect(part).toBeInViewport();
 });
 
-test("the caption of a live comparison does not cover its charts", async ({ page, clock }) => {
+test("the sentence of a live comparison is whole, above its clusters", async ({ page, clock }) => {
   await page.setViewportSize({ width: 1280, height: 800 });
   await open(page, "?scenario=four-toggles-traffic&b.acks=1&v=1");
   await page.getByLabel("Speed").selectOption("8");
   await page.getByRole("button", { name: /^Play/ }).click();
   for (let seconds = 4; seconds <= 36; seconds += 4) {
     await clock.advance(500);
-    const [panel, player] = [await box(page.getByRole("tabpanel")), await box(page.getByRole("group", { name: "Playback" }))];
-    expect(panel.y + panel.height, `at ${seconds} s`).toBeLessThanOrEqual(player.y + 1);
+    const end = await stageSentence(page).evaluate((sentence) => sentence.getBoundingClientRect().top + sentence.scrollHeight);
+    expect(end, `at ${seconds} s`).toBeLessThanOrEqual((await box(runNames(page).first())).y + 1);
   }
 });

@@ -2,7 +2,7 @@
 import type { Locator, Page } from "@playwright/test";
 import { expectAccessible } from "../helpers/axe";
 import { expect, post, test, verdict, widget } from "../helpers/blog";
-import { editor, LAB, paste, showTab, title as labTitle, toggle } from "../helpers/lab";
+import { editor, LAB, paste, showTab, startNew, title as labTitle, toggle } from "../helpers/lab";
 import { fits, open, ready } from "../helpers/page";
 import { button, snippetOf } from "../helpers/share";
 
@@ -117,7 +117,7 @@ test("a figure outlives edits of its run without storage, comes back from its pi
   const [picture] = await Promise.all([page.waitForEvent("download"), button(dialog, "Save picture").click()]);
 
   await button(dialog, "Close").click();
-  await button(page, "New").click();
+  await startNew(page);
   await openBuilder(page);
   await expect(title).toHaveValue("");
   await expect(dialog.getByRole("radio", { name: "Story" })).toBeChecked();
@@ -252,6 +252,6 @@ test("a playhead at the end follows a longer script", async ({ page }) => {
   await expect(page).toHaveURL(/produce/);
   await expect(button(page, "Play")).toBeVisible();
   await typeScript(page, "produce\nat 5s produce\nat 9s produce");
-  await showTab(page, "Timelines");
+  await showTab(page, "Story");
   await expect(page.getByRole("table", { name: "Story" }).locator("[role=cell]:not([inert])").getByText(/m3 acked/)).toBeVisible();
 });

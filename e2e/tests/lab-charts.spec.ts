@@ -33,7 +33,7 @@ test("the keyboard, the pointer and the playhead agree across a fold", async ({ 
 
 test("the values appear with the pointer or the focus, and move nothing", async ({ page }) => {
   await open(page, FOLDED);
-  const values = timelines(page).getByText(/ · m\d: /);
+  const values = timelines(page).getByText(/^[\d.]+\sm?s · /);
   await slider(page).scrollIntoViewIfNeeded();
   const before = await box(slider(page));
   await expect(values).toBeHidden();

@@ -1,17 +1,19 @@
 import { expectAccessible, expectContrast } from "../helpers/axe";
-import { box, button, editor, LAB, showDetails, showTab, story, title, toggle, verdict } from "../helpers/lab";
+import { box, button, clusters, editor, expectInFullVerdict, LAB, scrollToPanel, selectedTab, showDetails, showTab, startNew, story, title, toggle, verdict } from "../helpers/lab";
 import { expect, fits, open, ready, test } from "../helpers/page";
 
 test("the lab opens with the answer, toggles, cluster and playback @phone", async ({ page, isMobile }) => {
   await open(page, LAB);
-  await expect(verdict(page)).toContainText("1 acknowledged record was lost: m2");
-  for (const part of [verdict(page), toggle(page, "acks", "0"), toggle(page, "ELR", "on"), button(page, "Play")]) {
+  await expect(verdict(page)).toContainText("m2 lost after its ack");
+  // A phone has the toggles below the stage.
+  const toggles = isMobile ? [] : [toggle(page, "acks", "0"), toggle(page, "ELR", "on")];
+  for (const part of [verdict(page), ...toggles, button(page, "Play")]) {
     await expect(part).toBeInViewport({ ratio: 0.9 });
   }
   await expect(page.getByText("Broker 1", { exact: true }).first()).toBeInViewport();
   await fits(page);
   await expectAccessible(page);
-  if (isMobile) await story(page).scrollIntoViewIfNeeded();
+  if (isMobile) await scrollToPanel(page);
   await expect(story(page)).toBeInViewport();
   // A phone has no room for the column's heading, so each row names the consumer.
   await expect(page.getByRole("tabpanel").getByText(isMobile ? "reads m1" : /visibility$/).first()).toBeInViewport();
@@ -20,10 +22,10 @@ test("the lab opens with the answer, toggles, cluster and playback @phone", asyn
 test("each toggle changes the opening verdict", async ({ page }) => {
   await open(page, LAB);
   for (const [name, value, outcome] of [
-    ["acks", "1", "2 acknowledged records were lost"],
-    ["min.insync.replicas", "3", "Writes have been stopped"],
-    ["Unclean election", "off", "unclean.leader.election.enable=false"],
-    ["ELR", "on", "Nothing was lost"],
+    ["acks", "1", "m2 and m3 lost after their acks"],
+    ["min.insync.replicas", "3", "Writes: still stopped"],
+    ["Unclean election", "off", "Reads: still stopped"],
+    ["ELR", "on", "Nothing lost"],
   ] as const) {
     await toggle(page, name, value).check();
     await expect(verdict(page)).toContainText(outcome);
@@ -39,7 +41,7 @@ test("a toggle without effect says why and offers a scenario @phone", async ({ p
   await button(page, "Open a scenario where it matters").click();
   await expect(verdict(page)).toContainText("still stopped");
   await toggle(page, "Unclean election", "on").check();
-  await expect(verdict(page)).toContainText("was lost");
+  await expect(verdict(page)).toContainText("2 records lost");
 });
 
 test("the search finds scenarios and lessons, and suggests words when nothing matches @phone", async ({ page }) => {
@@ -73,35 +75,33 @@ test("the header's Lab opens a running cluster, and New an empty one", async ({ 
   await ready(page);
   await expect(button(page, "Pause")).toBeVisible();
   await expect(page.getByRole("switch", { name: "Keep sending" })).toBeChecked();
-  await button(page, "New").click();
-  await expect(verdict(page)).toContainText("nothing sent");
+  await startNew(page);
+  await expect(verdict(page)).toContainText("Nothing sent");
   await expect(button(page, "Crash")).toHaveCount(3);
-  await expect(page.getByRole("tab")).toHaveText(["Timelines", "Messages", "Script", "Details"]);
+  await expect(page.getByRole("tab")).toHaveText(["Charts", "Story", "Steps", "Messages", "Script", "Details"]);
 });
 
 test("a link opens the view that it names", async ({ page }) => {
-  for (const style of ["Story", "Steps", "Charts"]) {
-    await open(page, `?scenario=state-a&view=${style.toLowerCase()}&v=1`);
-    await expect(page.getByRole("tab", { selected: true })).toHaveText("Timelines");
-    await expect(page.getByRole("radio", { name: style })).toBeChecked();
+  for (const view of ["Story", "Steps", "Charts", "Messages"]) {
+    await open(page, `?scenario=state-a&view=${view.toLowerCase()}&v=1`);
+    await expect(selectedTab(page)).toHaveText(view);
   }
-  await open(page, "?scenario=state-a&view=messages&v=1");
-  await expect(page.getByRole("tab", { selected: true })).toHaveText("Messages");
 });
 
-test("on a short laptop screen the picture has half of the height, also in A/B", async ({ page }) => {
+test("on a short laptop screen the stage is whole and has half of the height, also in A/B", async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 650 });
   for (const link of ["four-toggles", "four-toggles&b.eligible.leader.replicas=on", "acknowledged-by-one&b.acks=all"]) {
     await open(page, `?scenario=${link}&v=1`);
-    const [picture, bar] = [await box(page.getByRole("tabpanel")), await box(page.getByRole("group", { name: "Playback" }))];
-    expect(Math.min(picture.height, bar.y - picture.y), link).toBeGreaterThanOrEqual(325);
+    const stage = page.locator(".lab-stage");
+    await expect(stage, link).toBeInViewport({ ratio: 1 });
+    expect((await box(stage)).height, link).toBeGreaterThanOrEqual(325);
   }
 });
 
 test("the picker leads with questions and finds recordings", async ({ page }) => {
   await open(page, LAB);
   await title(page).getByRole("button").click();
-  await expect(page.getByRole("dialog").getByRole("listitem")).toHaveCount(16);
+  await expect(page.getByRole("dialog").getByRole("listitem")).toHaveCount(17);
   await expectAccessible(page);
   await page.getByRole("searchbox").fill("acks-1-lost-on-crash.elr");
   await button(page, /acks-1-lost-on-crash.elr/).click();
@@ -115,13 +115,13 @@ test("the picker leads with questions and finds recordings", async ({ page }) =>
 
 test("a short screen shows the brokers", async ({ page }) => {
   await open(page, LAB);
-  for (const [size, broker] of [[{ width: 1366, height: 650 }, 3], [{ width: 390, height: 664 }, 1]] as const) {
+  for (const size of [{ width: 1366, height: 650 }, { width: 390, height: 664 }]) {
     await page.setViewportSize(size);
-    const log = await box(page.getByRole("group", { name: `Broker ${broker}`, exact: true }).getByRole("img"));
+    const log = await box(page.getByRole("group", { name: "Broker 3", exact: true }).getByRole("img"));
     expect(log.y + log.height).toBeLessThan((await box(page.getByRole("group", { name: "Playback" }))).y);
   }
-  await showTab(page, "Timelines");
-  await expect(page.getByRole("tabpanel")).toBeInViewport({ ratio: 1 });
+  await scrollToPanel(page);
+  await expect(page.getByRole("tabpanel")).toBeInViewport({ ratio: 0.99 });
   expect((await box(page.getByRole("tabpanel"))).height).toBeGreaterThan(450);
 });
 
@@ -170,14 +170,14 @@ test("an invalid script keeps its text and the last run @phone", async ({ page }
   await showTab(page, "Script");
   await editor(page).fill("# mine\nat 0ms prodcue\n");
   await expect(button(page, /^Line 2, column 8/)).toBeInViewport();
-  await expect(verdict(page)).toContainText("lost: m3");
+  await expect(clusters(page)).toContainText("m3 acked, then lost");
   await expectAccessible(page);
-  await showTab(page, "Timelines");
+  await showTab(page, "Story");
   await button(page, /^Line 2, column 8/).click();
   await expect(editor(page)).toBeFocused();
   await page.keyboard.type("produce");
   await expect(editor(page)).toHaveValue("# mine\nat 0ms produce\n");
-  await expect(verdict(page)).toContainText("survived");
+  await expect(verdict(page)).toContainText("Nothing lost");
 });
 
 test("records and events explain the run", async ({ page }) => {
@@ -197,7 +197,7 @@ test("A/B lines up the answers and the scenes @phone", async ({ page }) => {
   await open(page, LAB);
   await button(page, "Compare").click();
   await button(page.getByRole("group", { name: "ELR" }), "vs on").click();
-  for (const value of ["m2 lost after its ack", "nothing lost"]) {
+  for (const value of ["m2 lost after its ack", "Nothing lost"]) {
     await expect(verdict(page).getByText(value, { exact: true })).toBeInViewport();
   }
   await expect(story(page).getByRole("rowheader")).toHaveText([/^1/, /^2/, /^3/, /^4A/, /^4B/, /^5/, /^6/, /^7A/, /^7B/, /^8A/, /^8B.*from the ELR/]);
@@ -210,7 +210,7 @@ test("A/B lines up the answers and the scenes @phone", async ({ page }) => {
   await toggle(page, "B: ELR", "on").check();
   await expect(page.getByText("A and B have the same outcome")).toBeInViewport();
   await button(page, "Close B").click();
-  await showTab(page, "Timelines");
+  await showTab(page, "Story");
   await expect(story(page).getByRole("rowheader")).toHaveCount(8);
 });
 
@@ -218,13 +218,14 @@ test("Compare offers the timeout that the answer names", async ({ page }) => {
   await open(page, "?scenario=input-leader-crash&v=1");
   await button(page, "Compare").click();
   await button(page.getByRole("group", { name: "broker.session.timeout.ms" }), "vs 4.5 s").click();
-  await expect(verdict(page)).toContainText(/Reads differs.*A stopped for 9.5\ss.*B stopped for 4/);
+  await expectInFullVerdict(page, /Reads differs.*A stopped for 9.5\ss.*B stopped for 4/);
 });
 
 test("the matrix covers every combination and opens a cell as B", async ({ page }) => {
   await open(page, "?v=1");
   await showDetails(page, "All settings compared");
   await expect(page.getByRole("table").getByRole("button")).toHaveCount(36);
+  await scrollToPanel(page);
   await expect(button(page, /lost after its ack A/)).toBeInViewport();
   await expectAccessible(page);
   await page.getByRole("row", { name: /^acks=all min ISR 2/ }).getByRole("button").first().click();
@@ -246,7 +247,7 @@ for (const language of ["ko", "zh"]) {
   test(`every tab fits in dark mode, in ${language} @phone @full`, async ({ page }) => {
     await page.emulateMedia({ colorScheme: "dark" });
     await open(page, `?b.acks=all&lang=${language}&v=1`);
-    await expect(page.getByRole("tab")).toHaveCount(5);
+    await expect(page.getByRole("tab")).toHaveCount(6);
     for (const tab of await page.getByRole("tab").all()) {
       await tab.click();
       await fits(page);

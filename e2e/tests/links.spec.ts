@@ -1,6 +1,6 @@
 import { expectAccessible } from "../helpers/axe";
-import { button, drop, editor, LAB, paste, playhead, showTab, title, toggle, verdict } from "../helpers/lab";
-import { expect, open, test } from "../helpers/page";
+import { button, clusters, drop, editor, LAB, paste, playhead, selectedTab, showTab, startNew, story, title, toggle, verdict } from "../helpers/lab";
+import { expect, open, ready, test } from "../helpers/page";
 
 test("the address follows edits, and back and forward restore them", async ({ page }) => {
   await open(page, LAB);
@@ -10,9 +10,9 @@ test("the address follows edits, and back and forward restore them", async ({ pa
   await showTab(page, "Messages");
   await expect(page).toHaveURL(/view=messages/);
   await page.goBack();
-  await expect(page.getByRole("tab", { selected: true })).toHaveText("Timelines");
+  await expect(selectedTab(page)).toHaveText("Story");
   await page.goBack();
-  await expect(verdict(page)).toContainText("lost: m2.");
+  await expect(verdict(page)).toContainText("m2 lost after its ack");
   await page.goForward();
   await expect(toggle(page, "acks", "1")).toBeChecked();
 });
@@ -27,9 +27,39 @@ test("a copied link restores the view", async ({ page, context }) => {
   await button(page, "Copy link").click();
   await expect(button(page, "Copied")).toBeInViewport();
   await page.goto(await page.evaluate(() => navigator.clipboard.readText()));
-  await expect(verdict(page)).toContainText("was lost");
+  await expect(verdict(page)).toContainText("2 records lost");
   await expect(playhead(page)).toHaveAttribute("aria-valuetext", "600 ms");
   await expect(page.getByRole("tabpanel").getByRole("button", { expanded: true })).toHaveCount(1);
+});
+
+test("a link scrolls to the panel that it names, or that has its error @mobile", async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await open(page, `${LAB}&view=story`);
+  await expect(story(page).getByRole("rowheader").first()).toBeInViewport({ ratio: 0.99 });
+
+  await open(page, `${LAB}&view=charts`);
+  await expect(verdict(page)).toBeInViewport();
+
+  await showTab(page, "Script");
+  await editor(page).fill("produce\nkil 1\n");
+  await editor(page).blur();
+  await page.evaluate(() => scrollTo(0, 0));
+  await page.reload();
+  await ready(page);
+  await expect(button(page, /^Line 2, column 1/)).toBeInViewport({ ratio: 0.99 });
+});
+
+test("tab=cluster is accepted and opens no panel, because the stage has the clusters", async ({ page }) => {
+  await open(page, `${LAB}&b.elr=on&tab=cluster`);
+  await expect(clusters(page)).toHaveCount(2);
+  for (const cluster of await clusters(page).all()) await expect(cluster).toBeInViewport({ ratio: 0.99 });
+  await expect(selectedTab(page)).toHaveText("Story");
+  await expect(page.getByRole("alert")).toHaveCount(0);
+});
+
+test("a figure's link says which broker has each of its names", async ({ page }) => {
+  await open(page, `${LAB}#caption=F2%20drops%20m2.&broker-names=1:L,2:F1,3:F2`);
+  await expect(page.getByText("F2 drops m2. L is broker 1. F1 is broker 2. F2 is broker 3.")).toBeInViewport({ ratio: 0.99 });
 });
 
 test("a bad link is explained, and the rest of it applies @phone", async ({ page }) => {
@@ -72,7 +102,7 @@ test("a script too long for a link is saved and reopened as a file", async ({ pa
   await expect(page.getByText("too long for a link")).toBeInViewport();
   const [download] = await Promise.all([page.waitForEvent("download"), button(page, "Save as a file").click()]);
   expect(download.suggestedFilename()).toBe("Mine.hw");
-  await button(page, "New").click();
+  await startNew(page);
   await showTab(page, "Script");
   const [chooser] = await Promise.all([page.waitForEvent("filechooser"), button(page, "Open a file").click()]);
   await chooser.setFiles(await download.path());
@@ -85,7 +115,7 @@ test("unusable drops and pastes are reported and change nothing", async ({ page 
   await expect(page.getByText("The pasted text could not be opened")).toBeInViewport();
   await drop(page, "long.hw", "after 1ms check\n".repeat(5001));
   await expect(page.getByRole("alert")).toContainText(/long.hw.*5,?000/);
-  await expect(verdict(page)).toContainText("lost: m3");
+  await expect(verdict(page)).toContainText("m3 lost after its ack");
   await drop(page, "twice.json", '{"settings": {"acks": "1", "acks": "0"}, "steps": []}');
   await expect(page.getByText("occurs more than once")).toBeInViewport();
   await drop(page, "typo.hw", "at 0ms prodcue\n");

@@ -1,5 +1,6 @@
 // Tiles and record rows are not cramped on a wide screen.
 import type { Page } from "@playwright/test";
+import { openFullVerdict } from "../helpers/lab";
 import { expect, open, test } from "../helpers/page";
 
 const LOSS = "script=set_client=java_acks=1~0_traffic_every_500ms_for_30s~3.2s_pause-fetch_2~10.2s_kill_1&at=end&v=1";
@@ -31,6 +32,7 @@ const crampedText = (page: Page) =>
 for (const path of [`?${LOSS}`, `?${LOSS}&b.acks=all`, `embed.html?${LOSS}&show=cluster`]) {
   test(`text keeps 8 px from the sides of its tile or row, of which one line is bold, in ${path}`, async ({ page }) => {
     await open(page, path);
+    if (path.startsWith("?")) await openFullVerdict(page);
     for (const [width, height] of [[900, 800], [1366, 650], [1440, 900]]) {
       await page.setViewportSize({ width, height });
       await expect.poll(() => crampedText(page), `at ${width} px`).toEqual([]);

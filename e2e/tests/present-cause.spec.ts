@@ -1,8 +1,8 @@
-// The running cluster says why: the line under the tiles, the countdowns and the moving connections.
+// The running cluster says why: the reason under the result, the countdowns and the moving connections.
 import type { Page } from "@playwright/test";
 import { expectAccessible } from "../helpers/axe";
 import { expect, fits, height, test, widget } from "../helpers/blog";
-import { box, button, playhead, presentCause, timelines, verdict } from "../helpers/lab";
+import { box, button, expectInFullVerdict, hint, playhead, presentCause, timelines, verdict } from "../helpers/lab";
 import { open } from "../helpers/page";
 
 const PAUSED_FOLLOWER = "?script=set_client=java~0_traffic_every_500ms_for_60s~4.3s_pause-fetch_3&v=1";
@@ -15,7 +15,7 @@ const card = (page: Page, name: string) => page.getByRole("group", { name, exact
 async function cue(page: Page, query: string): Promise<void> {
   await page.emulateMedia({ reducedMotion: "reduce" });
   await open(page, `${query}#autoplay`);
-  await expect(verdict(page)).toContainText("no ack yet");
+  await expect(verdict(page)).toContainText("No loss up to now");
 }
 
 /** Moves the playhead of a run whose traffic lasts a minute. */
@@ -23,26 +23,25 @@ async function seek(page: Page, seconds: number): Promise<void> {
   await playhead(page).fill(String(Math.round((seconds / 60) * 10_000)));
 }
 
-test("the line suggests a fault and then explains it, and the charts stay in place @phone", async ({ page }) => {
+test("the hint suggests a fault, the reason explains it, and the charts stay in place @phone", async ({ page }) => {
   await cue(page, PAUSED_FOLLOWER);
   await seek(page, 2);
-  await expect(presentCause(page)).toContainText("Try crashing the leader, or stalling a follower.");
-  await expect(presentCause(page).getByText("stall broker 2, then crash the leader")).not.toHaveClass(/unseen/);
-  await expect(presentCause(page).getByText("Then flip acks to all.")).not.toHaveClass(/unseen/);
+  await expect(hint(page)).toHaveText("Try crashing the leader, or stalling a follower. To lose records, first set acks to 1.");
+  await expect(hint(page)).toBeInViewport({ ratio: 0.99 });
   const distance = async () => (await box(timelines(page))).y - (await box(card(page, "Producer"))).y;
   const before = await distance();
 
   await seek(page, 20);
   await expect(presentCause(page)).toContainText(/broker 3.*replica\.lag\.time\.max\.ms/i);
-  await expect(presentCause(page)).not.toContainText("Try crashing");
+  await expect(hint(page)).toBeEmpty();
   expect(await distance()).toBe(before);
   await expectAccessible(page);
 
   // No cause is this long, but any text must stay readable.
   await presentCause(page).evaluate((line) => line.append("Writes wait for broker 3. ".repeat(40)));
   expect(await distance()).toBe(before);
-  await button(page, "Skip to the end").focus();
-  await expect(button(page, "Skip to the end")).toBeInViewport({ ratio: 0.9 });
+  await button(page, "Full verdict").focus();
+  await expect(button(page, "Full verdict")).toBeInViewport({ ratio: 0.9 });
 });
 
 test("the line does not change while its cause lasts, and the card counts down to the next check", async ({ page }) => {
@@ -66,15 +65,14 @@ test("the line does not change while its cause lasts, and the card counts down t
   expect(await changes.evaluate((seen) => seen.length)).toBeGreaterThan(0);
 });
 
-test("a comparison has a line for each run only if they differ", async ({ page }) => {
+test("a comparison has one reason until its runs differ, and then says why they do", async ({ page }) => {
   await cue(page, `${LOSS}&b.elr=on`);
-  const letters = presentCause(page).getByText(/^[AB]$/);
   await playhead(page).fill("500");
-  await expect(verdict(page)).toContainText("3 of 3");
-  await expect(letters).toHaveCount(0);
+  await expect(presentCause(page)).toHaveText("With acks=all, the leader acknowledges a write once every in-sync replica has it.");
   await playhead(page).fill("9000");
-  await expect(letters).toHaveText(["A", "B"]);
-  await expect(presentCause(page)).toContainText("m9–m18");
+  await expect(verdict(page)).toContainText(/A 10\srecords lost.*B No loss up to now/);
+  await expect(presentCause(page)).toContainText("With ELR on, broker 3 stayed eligible");
+  await expectInFullVerdict(page, "m9–m18");
 });
 
 test("dashes move on the connections that carry records, only while playing and with motion", async ({ page, clock }) => {
@@ -82,7 +80,7 @@ test("dashes move on the connections that carry records, only while playing and 
   await cue(page, "?script=set_client=java_acks=1~0_traffic_every_500ms_for_60s&v=1");
   await button(page, "Play").click();
   await clock.advance(1_000);
-  await expect(card(page, "Consumer")).toContainText(/read m1/);
+  await expect(card(page, "Consumer")).toContainText(/[1-9] read/);
   expect(await moving()).toBe(0);
 
   await page.emulateMedia({ reducedMotion: "no-preference" });

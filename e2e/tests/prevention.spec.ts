@@ -2,7 +2,7 @@
 import type { FrameLocator, Page } from "@playwright/test";
 import { expectAccessible } from "../helpers/axe";
 import { expect, fits, height, test, widget } from "../helpers/blog";
-import { button, LAB, toggle, verdict } from "../helpers/lab";
+import { button, LAB, openFullVerdict, presentCause, toggle, verdict } from "../helpers/lab";
 import { open } from "../helpers/page";
 
 const COLUMN = { filler: 0, style: "body { max-width: 700px }" };
@@ -10,12 +10,12 @@ const line = (scope: Page | FrameLocator) => scope.locator(".prevention");
 
 test("a click applies a change, and Undo takes it back @phone", async ({ page }) => {
   await open(page, LAB);
-  await expect(line(page).getByRole("button")).toHaveText(["ELR on", "Unclean election off", "min.insync.replicas=3"]);
-  await expect(line(page)).toContainText("min.insync.replicas=3 (m2 is refused instead, writes stay stopped)");
+  await expect(line(page).getByRole("button")).toHaveText(["ELR on", "Unclean election off"]);
+  await expect(line(page)).toContainText("Unclean election off (writes and reads stay stopped)");
   await expectAccessible(page);
   await button(line(page), "ELR on").click();
   await expect(toggle(page, "ELR", "on")).toBeChecked();
-  await expect(verdict(page)).toContainText("No acked record is lost now. m2 is saved. Undo");
+  await expect(verdict(page)).toContainText(/With ELR on, .* Nothing is lost\. Undo/);
   await expect(line(page)).toContainText("Failed sends would be prevented by:");
   await expect(button(verdict(page), "Undo")).toBeFocused();
   await page.keyboard.press("Enter");
@@ -23,10 +23,25 @@ test("a click applies a change, and Undo takes it back @phone", async ({ page })
   await expect(button(line(page), "ELR on")).toBeVisible();
 });
 
+test("Full verdict has every fix, and applying one shows its reply @phone", async ({ page }) => {
+  await open(page, LAB);
+  const dialog = await openFullVerdict(page);
+  await expect(dialog.getByRole("button")).toHaveText(["Close", "ELR on", "Unclean election off", "min.insync.replicas=3"]);
+  await expect(dialog).toContainText("min.insync.replicas=3 (m2 is refused instead, writes stay stopped)");
+
+  await button(dialog, "min.insync.replicas=3").click();
+  await expect(dialog).toHaveCount(0);
+  await expect(toggle(page, "min.insync.replicas", "3")).toBeChecked();
+  await expect(presentCause(page)).toHaveText(/^With min\.insync\.replicas=3, .*too few for an ack\. Nothing is lost, but writes stay stopped\.$/);
+  await expect(presentCause(page)).toBeInViewport({ ratio: 0.99 });
+  await button(verdict(page), "Undo").click();
+  await expect(toggle(page, "min.insync.replicas", "2")).toBeChecked();
+});
+
 test("the line names a fix, however long the answer above it is @phone", async ({ page }) => {
   await open(page, "?script=set_client=java_acks=1~0_traffic_every_500ms_for_60s~5s_pause-fetch_2,3~9s_kill_1&at=end&v=1");
   await toggle(page, "acks", "all").check();
-  await expect(page.locator(".verdict-note")).toHaveText(/^No acked record is lost now\./);
+  await expect(presentCause(page)).toHaveText(/^With acks=all, .* Nothing is lost/);
   await expect(line(page)).toHaveAttribute("aria-busy", "false");
   await expect(line(page).getByRole("button").first()).toBeVisible();
 });
@@ -35,7 +50,7 @@ test("a click also edits the config step that would undo the change", async ({ p
   const script = "set version=3.2 rf=1 min.isr=1\nthen config min.insync.replicas=2\nthen produce";
   await open(page, `?${new URLSearchParams({ script, v: "1" })}`);
   await button(line(page), "min.insync.replicas=1, also in the script's config steps").click();
-  await expect(verdict(page)).toContainText("Writes no longer stay stopped.");
+  await expect(page.getByText("Writes no longer stay stopped.")).toBeVisible();
   await expect(line(page)).toBeHidden();
 });
 

@@ -1,7 +1,7 @@
 // The editor's text survives in the tab, and only its valid steps reach the address, a picture or a snippet.
 import { readFileSync } from "node:fs";
 import type { Page } from "@playwright/test";
-import { button, drop, editor, LAB, paste, showDetails, showTab, title, verdict } from "../helpers/lab";
+import { button, drop, editor, LAB, paste, selectedTab, showDetails, showTab, title, verdict } from "../helpers/lab";
 import { expect, open, ready, test } from "../helpers/page";
 import { download, snippetOf } from "../helpers/share";
 
@@ -10,7 +10,6 @@ const PROPERTIES = "bootstrap.servers=prod-kafka.corp.example:9093\nacks=1\nssl.
 const LONG_COMMENTS = `title 긴 스크립트\n${"after 1s produce # 전송: 리더가 팔로워의 응답을 기다리는지 확인한다\n".repeat(40)}`;
 const MANY_STEPS = `title Many steps\n${"after 1ms check\n".repeat(1000)}`;
 
-const selectedTab = (page: Page) => page.getByRole("tab", { selected: true });
 const sharedLink = (page: Page) => page.getByRole("textbox", { name: "Link", exact: true });
 
 async function openEditor(page: Page): Promise<string> {
@@ -69,7 +68,12 @@ test("the last keys survive a reload and Back, before the history has them", asy
     const held = (run: TimerHandler, ms?: number) => (Reflect.has(window, "holdsTimers") && ms ? 0 : schedule(run, ms));
     Object.assign(window, { setTimeout: held });
   });
-  const holdTimers = () => page.evaluate(() => Reflect.set(window, "holdsTimers", true));
+  // A write that is already scheduled runs first, because it would otherwise add an entry during Back.
+  const holdTimers = () =>
+    page.evaluate(async () => {
+      await new Promise((resolve) => setTimeout(resolve, 400));
+      Reflect.set(window, "holdsTimers", true);
+    });
 
   const original = await openEditor(page);
   await replaceScript(page, "produce\n");
@@ -119,9 +123,9 @@ test("a shared link opens the tab that was shown", async ({ page }) => {
     await ready(page);
   };
 
-  await showTab(page, "Cluster");
+  await showTab(page, "Steps");
   await follow();
-  await expect(selectedTab(page)).toHaveText("Cluster");
+  await expect(selectedTab(page)).toHaveText("Steps");
 
   await showDetails(page, "Inspector");
   await follow();

@@ -13,8 +13,10 @@ const marks = (page: Page, name: string) => row(page, name).getByRole("img");
 test("the rows line up, count a loss, and locate the record that is pointed at @phone", async ({ page, hasTouch }) => {
   await open(page, LOSS);
   await expect(marks(page, "Producer")).toHaveAccessibleName("60 acked, 13 of them lost");
-  await expect(row(page, "Broker 2")).toContainText("lacks 13");
-  await expect(row(page, "Broker 3")).toContainText("truncated 13");
+  await expect(marks(page, "Broker 2")).toHaveAccessibleName(/lacks 13 records/);
+  await expect(row(page, "Broker 2")).toContainText("never got them");
+  await expect(marks(page, "Broker 3")).toHaveAccessibleName(/truncated 13 records/);
+  await expect(row(page, "Broker 3")).toContainText("dropped them");
 
   await marks(page, "Broker 2").evaluate((strip) => strip.scrollIntoView({ block: "center" }));
   const { x, y, width } = await box(marks(page, "Broker 2"));

@@ -1,7 +1,7 @@
 // Links and storage saved by earlier releases. Their files and other links are in crates/lab/tests/released.rs.
 import { readFileSync } from "node:fs";
 import { expect, fits, height, test, widget } from "../helpers/blog";
-import { button, editor, paste, story, verdict } from "../helpers/lab";
+import { button, clusters, editor, expectInFullVerdict, paste, selectedTab, story, verdict } from "../helpers/lab";
 import { open, ready } from "../helpers/page";
 
 const fixture = (path: string): string => readFileSync(`${test.info().project.testDir}/../../crates/${path}`, "utf8");
@@ -180,17 +180,16 @@ test("the history entry of aa7fb9c6 restores the script with its comments", asyn
 });
 
 test("the links of aa7fb9c6 open their tabs", async ({ page }) => {
-  const selectedTab = page.getByRole("tab", { selected: true });
   await open(page, linkOf020("Share's link, with comments and tab=script"));
   await expect(editor(page)).toHaveValue(fileOf020("saved.hw"));
 
   await open(page, linkOf020("a view of Details"));
-  await expect(selectedTab).toHaveText("Details");
+  await expect(selectedTab(page)).toHaveText("Details");
   await expect(page.getByRole("radio", { name: "Inspector", exact: true })).toBeChecked();
 
   await open(page, linkOf020("the Cluster tab of a comparison"));
-  await expect(selectedTab).toHaveText("Cluster");
-  await expect(verdict(page)).toContainText(/m9–m18.*B nothing lost/);
+  await expect(clusters(page)).toHaveCount(2);
+  await expectInFullVerdict(page, /m9–m18.*B nothing lost/);
 });
 
 test("a pasted snippet of aa7fb9c6 fills in Share with its names and titles", async ({ page }) => {

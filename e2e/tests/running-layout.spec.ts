@@ -2,7 +2,7 @@
 import type { Locator, Page } from "@playwright/test";
 import { expectAccessible } from "../helpers/axe";
 import type { Clock } from "../helpers/clock";
-import { box, button, LAB, playhead, presentCause, timelines, verdict } from "../helpers/lab";
+import { box, button, expectInFullVerdict, LAB, playhead, presentCause, startNew, timelines, verdict } from "../helpers/lab";
 import { expect, fits, open, test } from "../helpers/page";
 
 const DESKTOP = { width: 1440, height: 900 };
@@ -54,7 +54,7 @@ for (const [row, size] of [PHONE, LAPTOP, DESKTOP].entries()) {
       await play(page, clock, `?${new URLSearchParams({ script: INCIDENTS, lang, v: "1" })}`);
       await page.locator(".player select").selectOption("8");
 
-      const watching = page.locator(".lab-cluster .cluster-view").evaluate(async (cluster) => {
+      const watching = page.locator(".lab-stage .cluster-view").evaluate(async (cluster) => {
         // The elements are found once, so one that is replaced loses its position.
         const parts = [...cluster.querySelectorAll(".cl-card, [role=switch], .cl-actions > .btn:last-of-type, [popovertarget]")];
         const corner = (part: Element) => [part.getBoundingClientRect().right, part.getBoundingClientRect().top].map(Math.round);
@@ -75,10 +75,9 @@ for (const [row, size] of [PHONE, LAPTOP, DESKTOP].entries()) {
     });
   }
 
-  test(`the brokers' buttons are beside the toggles, the tiles and their line, and one spot crashes and restarts, at ${size.width} px`, async ({ page, clock }) => {
+  test(`the brokers' buttons are beside the result and its reason, and one spot crashes and restarts, at ${size.width} px`, async ({ page, clock }) => {
     await page.setViewportSize(size);
     await play(page, clock, HEALTHY);
-    for (const toggle of await page.locator(".lab-toolbar").getByRole("radiogroup").all()) await expect(toggle).toBeInViewport({ ratio: 0.99 });
     const spot = await centre(button(card(page, "Broker 1"), "Crash"));
 
     for (const next of ["Restart", "Crash"]) {
@@ -87,24 +86,20 @@ for (const [row, size] of [PHONE, LAPTOP, DESKTOP].entries()) {
       await expect(button(card(page, "Broker 1"), next)).toBeFocused();
       for (const broker of [1, 2, 3]) expect(await isExposed(button(card(page, `Broker ${broker}`), /Crash|Restart/))).toBe(true);
 
-      for (const part of [verdict(page).getByText("Writes", { exact: true }), button(page, "Skip to the end")]) expect(await isExposed(part)).toBe(true);
+      for (const part of [verdict(page).getByRole("strong"), button(page, "Skip to the end")]) expect(await isExposed(part)).toBe(true);
       await expect(presentCause(page)).toBeInViewport({ ratio: 0.99 });
       if (size !== PHONE) {
-        const charts = await box(timelines(page));
-        expect(charts.y + charts.height).toBeLessThanOrEqual((await box(card(page, "Playback"))).y);
+        for (const part of [...(await page.getByRole("radiogroup").all()), timelines(page)]) await expect(part).toBeInViewport({ ratio: 0.99 });
       }
     }
     await expect(page).toHaveURL(/kill_1.*start_1/);
   });
 
-  test(`no blank band follows a short answer, and a longer one moves no button, at ${size.width} px`, async ({ page }) => {
+  test(`a longer answer moves no button, at ${size.width} px`, async ({ page }) => {
     await page.setViewportSize(size);
     await open(page, LAB);
-    await button(page, "New").click();
+    await startNew(page);
     await expect(verdict(page)).toContainText("Send a record");
-    const lastLine = await box(button(page, "Full verdict"));
-    const below = await box(size === PHONE ? card(page, "Producer") : page.getByRole("tablist"));
-    expect(below.y - lastLine.y - lastLine.height).toBeLessThan(16);
 
     await button(page, "Undo").evaluate((undo) => undo.scrollIntoView({ block: "center" }));
     const before = await box(keepSending(page));
@@ -114,21 +109,22 @@ for (const [row, size] of [PHONE, LAPTOP, DESKTOP].entries()) {
   });
 }
 
-test("a phone pins the tiles and their line over any card, and Skip to the end shows the answer @mobile", async ({ page, clock }) => {
+test("a phone shows the result beside a crashed broker's timer, and Skip to the end shows the answer @mobile", async ({ page, clock }) => {
   await page.setViewportSize(PHONE);
   await play(page, clock, HEALTHY.replace("&", "~1s_kill_1&"));
   await button(card(page, "Playback"), "Pause").click();
   await playhead(page).fill("1000");
-  for (const control of await card(page, "Cluster").locator("button:visible").all()) expect((await box(control)).height).toBeGreaterThanOrEqual(32);
+  for (const control of await card(page, "Cluster").locator("button:visible").all()) expect.soft((await box(control)).height, `${control}`).toBeGreaterThanOrEqual(32);
 
-  await card(page, "Controller").evaluate((controller) => controller.scrollIntoView({ block: "center" }));
   const skip = button(page, "Skip to the end");
-  for (const part of [card(page, "Controller").getByRole("timer"), verdict(page).getByText(/^stopped for/).first(), skip]) expect(await isExposed(part)).toBe(true);
+  for (const part of [card(page, "Broker 1").getByRole("timer"), verdict(page).getByText(/stopped for/).first(), skip]) expect(await isExposed(part)).toBe(true);
   await page.mouse.click(...(await centre(skip)));
-  await expect(verdict(page).getByText("nothing lost")).toBeInViewport({ ratio: 0.99 });
+  await expect(verdict(page).getByText(/^Writes: stopped for \d+(\.\d)?\ss$/)).toBeInViewport({ ratio: 0.99 });
+  await expect(skip).toBeHidden();
+  await expectInFullVerdict(page, "nothing lost");
 });
 
-test("a long tile leaves room for the fix beside the cluster", async ({ page }) => {
+test("a long reason leaves room for the fix beside the cluster", async ({ page }) => {
   await page.setViewportSize(LAPTOP);
   await open(page, "?script=set_acks=1~0_pause-fetch_2~0_pause-fetch_3~1s_produce~2s_kill_1&v=1");
   await expect(button(page, "acks=all")).toBeInViewport();
@@ -160,14 +156,15 @@ test("Keep sending starts and stops the traffic @phone", async ({ page, clock })
   expect(await isExposed(keepSending(page))).toBe(true);
   await page.keyboard.press("Enter");
   await expect(keepSending(page)).not.toBeChecked();
-  await expect(verdict(page).getByText("nothing lost")).toBeInViewport();
+  await expect(verdict(page).getByText("Nothing lost")).toBeInViewport();
   await expectAccessible(page);
 });
 
-test("each kind of node has its own icon, and the logo is the favicon", async ({ page }) => {
-  await open(page, HEALTHY);
+test("each kind of node has its own icon in a figure, and the logo is the favicon", async ({ page }) => {
+  await open(page, `embed.html${HEALTHY}&show=cluster`);
   const icons = ["Producer", "Broker 1", "Consumer", "Controller"].map((name) => card(page, name).locator(".cl-icon path").getAttribute("d"));
   expect(new Set(await Promise.all(icons)).size).toBe(4);
+  await open(page, HEALTHY);
   const favicon = await page.locator("link[rel=icon]").evaluate((link: HTMLLinkElement) => link.href);
   await expect(page.getByRole("link", { name: "Highwater" }).locator("img")).toHaveJSProperty("currentSrc", favicon);
 });

@@ -1,7 +1,7 @@
 // The Story view.
 import type { Locator } from "@playwright/test";
 import { expectAccessible, expectContrast } from "../helpers/axe";
-import { box, button, LAB, story, timelines, toggle } from "../helpers/lab";
+import { box, button, LAB, scrollToPanel, story, timelines, toggle } from "../helpers/lab";
 import { expect, open, test } from "../helpers/page";
 
 const scene = (page, title: string) => story(page).getByRole("row").filter({ has: page.getByRole("rowheader").filter({ hasText: title }) });
@@ -9,12 +9,13 @@ const scene = (page, title: string) => story(page).getByRole("row").filter({ has
 test("playback keeps the current scene in view @phone", async ({ page, isMobile }) => {
   await page.setViewportSize(isMobile ? { width: 390, height: 664 } : { width: 1366, height: 650 });
   await open(page, LAB);
+  await scrollToPanel(page);
   const player = page.getByRole("group", { name: "Playback" });
   const expectClear = async (row: Locator) => {
     await expect(row).toBeInViewport({ ratio: 0.95 });
     await expect.poll(async () => {
-      const { y, height } = await box(row);
-      return y + height - (await box(player)).y;
+      const { y, height } = await box(player);
+      return y + height - (await box(row)).y;
     }).toBeLessThanOrEqual(1);
   };
   await button(page, /^Play/).first().click();
@@ -31,10 +32,12 @@ test("playback keeps the current scene in view @phone", async ({ page, isMobile 
   await expectClear(scene(page, "declares broker 1 dead"));
 });
 
-test("the cluster and the story share one legend", async ({ page }) => {
+test("Story's legend is folded, and has only the marks that are drawn", async ({ page }) => {
   await open(page, LAB);
-  const legend = page.getByRole("list", { name: "Legend" });
-  await expect(legend).toHaveCount(1);
+  const legend = page.getByRole("tabpanel").getByRole("list", { name: "Legend" });
+  await expect(legend).toBeHidden();
+  await page.getByRole("tabpanel").getByText("Legend").click();
+  await expect(legend).toBeInViewport({ ratio: 0.99 });
   await expect(legend.getByText("dropped")).toHaveCount(1);
   await expect(legend).not.toContainText("aborted");
 });

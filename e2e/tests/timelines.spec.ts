@@ -1,7 +1,7 @@
 import { readdirSync } from "node:fs";
 import type { Page } from "@playwright/test";
 import { expectAccessible, expectContrast } from "../helpers/axe";
-import { box, button, playhead, timelines, verdict } from "../helpers/lab";
+import { box, button, playhead, scrollToPanel, showTab, timelines, verdict } from "../helpers/lab";
 import { labelFaults } from "../helpers/labels";
 import { expect, fits, open, ready, test } from "../helpers/page";
 
@@ -14,10 +14,10 @@ const row = (page: Page, time: string) =>
 async function expectReadable(page: Page, query: string): Promise<number> {
   await open(page, `?${query}&at=0&v=1`);
   let labels = 0;
-  for (const [index, view] of [".story", ".tl-steps", ".tl-charts"].entries()) {
-    await page.locator(".lab-tabbar").getByRole("radio").nth(index).check();
+  for (const [index, view] of [".chart-panel", ".story", ".tl-steps"].entries()) {
+    await page.getByRole("tab").nth(index).click();
     await expect(page.locator(view)).toBeVisible();
-    labels ||= await page.locator(".tl-label").count();
+    labels = await page.locator(".tl-label").count();
     for (const width of [390, 700, 1440]) {
       await page.setViewportSize({ width, height: 900 });
       // The charts are redrawn a frame after their width changes.
@@ -86,7 +86,7 @@ test("traffic opens in Charts, and a link keeps the choice of view", async ({ pa
   await a.click({ position: { x: (await box(a)).width / 2, y: 100 } });
   await expect(playhead(page)).toHaveAttribute("aria-valuetext", /^\d\d[\d.]* s$/);
   await expectAccessible(page);
-  await page.getByRole("radio", { name: "Steps" }).check();
+  await showTab(page, "Steps");
   await expect(page).toHaveURL(/view=steps/);
   await page.reload();
   await ready(page);
@@ -131,7 +131,7 @@ test("Charts has a lane for each broker, and pointing at the lanes gives their v
   await expect(charts.locator(".tl-playhead:has(b)")).toHaveCount(3);
 });
 
-test("Charts repeats the tiles' durations, and draws no playhead beyond its axis", async ({ page }) => {
+test("Charts repeats the answer's durations, and draws no playhead beyond its axis", async ({ page }) => {
   await open(page, "?script=set_client=java~0_traffic_every_500ms_for_90s~8.2s_kill_1&v=1");
   const charts = timelines(page).getByRole("slider");
   for (const duration of [/stopped for 9\.9\ss/, /nothing new for 9\.9\ss/]) {
@@ -145,13 +145,13 @@ test("Charts repeats the tiles' durations, and draws no playhead beyond its axis
   await expect(charts.locator(".tl-handle")).toHaveCount(1);
 });
 
-test("stacked Charts fill the height of their panel", async ({ page }) => {
+test("the Charts of a comparison fill the height of their panel", async ({ page }) => {
   await open(page, "?scenario=rolling-restart-traffic&b.acks=1&v=1");
   const misfit = async () => {
-    const [view, charts] = [await box(timelines(page)), await box(timelines(page).getByRole("slider").first())];
+    const [view, charts] = [await box(page.getByRole("tabpanel")), await box(timelines(page).getByRole("slider").last())];
     return Math.abs(view.y + view.height - charts.y - charts.height);
   };
-  for (const height of [900, 1100, 760]) {
+  for (const height of [900, 1300, 760]) {
     await page.setViewportSize({ width: 1440, height });
     await expect.poll(misfit).toBeLessThan(24);
   }
@@ -159,6 +159,7 @@ test("stacked Charts fill the height of their panel", async ({ page }) => {
 
 test("a long run renders the rows near the viewport and follows the playhead", async ({ page }) => {
   await open(page, `?script=${"-10_produce~".repeat(120)}-10_kill_3&view=steps&at=0&v=1`);
+  await scrollToPanel(page);
   await expect(timelines(page)).toContainText("m1 sent");
   expect(await timelines(page).getByRole("row").count()).toBeLessThan(80);
   await timelines(page).evaluate((element) => element.scrollTo(0, element.scrollHeight / 2));
@@ -170,6 +171,7 @@ test("a long run renders the rows near the viewport and follows the playhead", a
 
 test("a jump of the playhead in a long run always shows its row", async ({ page }) => {
   await open(page, `?script=${"-10_produce~".repeat(200)}-10_kill_3&view=steps&at=0&v=1`);
+  await scrollToPanel(page);
   for (const position of [9000, 2000, 7000, 1000, 5000]) {
     await playhead(page).fill(String(position));
     // The rows must stay after the scroll events of the jump have been handled.
@@ -199,6 +201,7 @@ test("no label is clipped, covered or missing in a sample", async ({ page }) => 
 });
 
 test("the label check notices text that leaves its lane", async ({ page }) => {
+  await page.setViewportSize({ width: 900, height: 900 });
   await open(page, STEPS);
   await timelines(page).evaluate((element) => {
     for (const label of element.querySelectorAll<HTMLElement>(".tl-label")) label.style.whiteSpace = "nowrap";
@@ -209,6 +212,7 @@ test("the label check notices text that leaves its lane", async ({ page }) => {
 test("a rolling restart opens with its rejected write in view", async ({ page }) => {
   await page.setViewportSize({ width: 1440, height: 1080 });
   await open(page, "?scenario=rolling-restart&view=steps&v=1");
+  await scrollToPanel(page);
   await expect(timelines(page).getByText("m3 rejected")).toBeInViewport();
 });
 

@@ -6,7 +6,6 @@ import { expect, open, test } from "../helpers/page";
 
 const card = (page: Page, name: string) => page.getByRole("group", { name: "Cluster" }).getByRole("group", { name, exact: true });
 const letPass = (page: Page) => button(page, /^Let .* pass$/);
-const scrollToCluster = (page: Page) => page.locator(".cl-boards").evaluate((cluster) => cluster.scrollIntoView({ block: "end" }));
 
 /** Clicks without scrolling, and watches until playback stops by itself. */
 async function clickAndWatch(page: Page, control: Locator): Promise<void> {
@@ -20,15 +19,12 @@ async function clickAndWatch(page: Page, control: Locator): Promise<void> {
 async function openNewCluster(page: Page, isMobile: boolean): Promise<void> {
   await page.setViewportSize(isMobile ? { width: 390, height: 664 } : { width: 1366, height: 650 });
   await open(page, "?script=set_client=java&v=1");
-  if (isMobile) await scrollToCluster(page);
 }
 
 test("a user can pause both followers, send and crash the leader before the ISR shrinks @phone", async ({ page, isMobile }) => {
   await openNewCluster(page, isMobile);
   await toggle(page, "acks", "1").dispatchEvent("click");
   await expect(page).toHaveURL(/acks=1/);
-  // The toggle's remark lengthens the answer above the cluster.
-  if (isMobile) await scrollToCluster(page);
   const controls = [
     button(card(page, "Broker 2"), "Stall"),
     button(card(page, "Broker 3"), "Stall"),
@@ -57,7 +53,7 @@ test("a button lets the timeout pass", async ({ page, isMobile }) => {
   await clickAndWatch(page, button(card(page, "Broker 3"), "Stall"));
   await clickAndWatch(page, button(page, "Send a record"));
   await expect(card(page, "Producer")).toContainText("m1 waiting");
-  await expect(verdict(page).getByText("Forecast for the end of the run")).toBeVisible();
+  await expect(page.getByText("Forecast for the end of the run")).toBeVisible();
   await expectAccessible(page);
   await page.getByLabel("Speed").selectOption("8");
   // The producer's request times out first, and then the follower.
