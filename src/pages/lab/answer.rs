@@ -18,6 +18,7 @@ use crate::components::verdict::full::FullVerdict;
 use crate::components::verdict::short::ShortVerdict;
 use crate::i18n::use_text;
 
+pub const ANSWER_SELECTOR: &str = ".lab-answer";
 /// The full verdict has the other fixes.
 const MAX_FIXES: usize = 2;
 

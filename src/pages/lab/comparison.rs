@@ -12,9 +12,10 @@ use highwater_summary::setting_names::VERSION;
 use highwater_summary::trial::SettingsChange;
 use leptos::prelude::*;
 
+use super::answer::ANSWER_SELECTOR;
 use super::dialog::Dialog;
 use super::state::{Modal, Page, use_page};
-use crate::browser::focus;
+use crate::browser::{focus, scroll};
 use crate::i18n::use_text;
 
 pub const CLOSE_B_ID: &str = "close-b";
@@ -24,8 +25,12 @@ pub fn compare(page: Page, settings: SettingsChange) {
     page.lab.dispatch(Command::StartComparison(settings));
     page.modal.set(None);
     page.tab.set(None);
-    // The button that opened the dialog is gone.
-    focus::after_render(CLOSE_B_ID);
+    // The button that opened the dialog is gone. In one column, its successor is far below the
+    // results.
+    request_animation_frame(|| {
+        focus::without_scrolling(CLOSE_B_ID);
+        scroll::to_each(&[ANSWER_SELECTOR]);
+    });
 }
 
 #[component]
