@@ -12,12 +12,10 @@ use crate::browser::fit::{select_all, shrink_to_fit};
 use crate::i18n::use_text;
 use crate::store::use_lab;
 
-/// The parts that may be left out: causes, remedies and notes.
-const OPTIONAL_PARTS: &str =
-    ".verdict-cause:not([hidden]), .prevention:not([hidden]) > span, [role=note]";
-/// The first remedy stays, because "Prevented by: 3 more" would name nothing.
-const FIRST_REMEDY: &str = ".prevention > span:first-of-type";
-/// The costs that are still shown. They fold after the notes, and before any remedy's name.
+/// The remedies that may be left out. The first stays, because "Prevented by: 3 more" would name
+/// nothing.
+const LATER_REMEDIES: &str = ".prevention:not([hidden]) > span:not(:first-of-type, [data-folded])";
+/// The costs that are still shown. They fold before any remedy's name.
 const SHOWN_COSTS: &str = ".prevention:not([hidden]) .prevention-cost:not([data-folded])";
 /// The parts that "2 more" counts. A cost is not one, because the reader would expect another
 /// remedy.
@@ -39,20 +37,12 @@ pub fn remeasure_on(track: impl Fn() + 'static) {
 }
 
 fn next_to_fold(clamp: &Element) -> Option<Element> {
-    // The first part stays, because "1 more" alone would not say what it hides.
-    let mut parts = select_all(clamp, OPTIONAL_PARTS).into_iter().skip(1);
-    let last = parts.rfind(|part| {
-        !part.has_attribute(FOLDED_ATTRIBUTE) && !part.matches(FIRST_REMEDY).unwrap_or(false)
-    });
-    let role = last.as_ref().and_then(|part| part.get_attribute("role"));
-    if role.as_deref() == Some("note") {
-        return last;
-    }
-    select_all(clamp, SHOWN_COSTS).pop().or(last)
+    let last = |selector| select_all(clamp, selector).pop();
+    last(SHOWN_COSTS).or_else(|| last(LATER_REMEDIES))
 }
 
-/// Fits the answer or its remedies into the height that CSS gives `.clamp`, by leaving out the last
-/// sentences. The box grows when the user asks for them, or if the rest does not fit either.
+/// Fits a widget's remedies into the height that CSS gives `.clamp`, by leaving out the last
+/// ones. The box grows when the user asks for them, or if the rest does not fit either.
 #[component]
 pub fn Clamp(children: Children) -> impl IntoView {
     let lab = use_lab();
