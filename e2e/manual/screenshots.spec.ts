@@ -104,14 +104,14 @@ picture("record-rows", 640, async (page) => {
   return group(page, "Cluster");
 });
 
-picture("story", 1200, async (page) => {
+picture("story", 620, async (page) => {
   await openExample(page, "crash.hw");
   await showTab(page, "Story");
   return panel(page);
 });
 
 for (const { view, run, height } of [
-  { view: "steps", run: "script=0_produce", height: 640 },
+  { view: "steps", run: "script=0_produce", height: 440 },
   { view: "charts", run: "scenario=stalled-follower", height: 900 },
   { view: "messages", run: "script=0_produce", height: 1080 },
 ]) {

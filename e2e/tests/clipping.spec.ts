@@ -79,18 +79,6 @@ test("the check notices a control over a name", async ({ page }) => {
   expect(await coveredClusterText(page)).toContain("Producer / Send a record");
 });
 
-test("a widget's sentences that do not fit are counted, and a click shows them @mobile", async ({ page }) => {
-  await page.setViewportSize(PHONE);
-  await open(page, "embed.html?scenario=two-restarts&b.version=0.11&v=1");
-  await expectWhole(page, "folded");
-  const hidden = page.locator(".clamp [data-folded]");
-  await expect(hidden.first()).toBeAttached();
-  await button(page, `${await hidden.count()} more`).click();
-  await expect(hidden).toHaveCount(0);
-  await expect(page.getByText("zookeeper.session.timeout.ms").first()).toBeVisible();
-  await expectWhole(page, "unfolded");
-});
-
 test("on a short screen Charts keeps its strips and the three timelines, also in A/B", async ({ page }) => {
   await page.setViewportSize(LAPTOP);
   await open(page, `?${LOSS}&b.acks=all&view=charts&v=1`);

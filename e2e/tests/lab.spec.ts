@@ -230,7 +230,7 @@ test("the matrix covers every combination and opens a cell as B", async ({ page 
   await expectAccessible(page);
   await page.getByRole("row", { name: /^acks=all min ISR 2/ }).getByRole("button").first().click();
   await expect(toggle(page, "B: acks", "all")).toBeChecked();
-  await expect(story(page).getByRole("rowheader").filter({ hasText: /^\dB/ }).first()).toBeInViewport();
+  await expect(story(page).getByRole("rowheader").filter({ hasText: /^\dB/ }).last()).toBeInViewport();
 });
 
 test("a change of language keeps the work", async ({ page }) => {

@@ -1,7 +1,7 @@
 // Links and storage saved by earlier releases. Their files and other links are in crates/lab/tests/released.rs.
 import { readFileSync } from "node:fs";
 import { expect, fits, height, test, widget } from "../helpers/blog";
-import { button, clusters, editor, expectInFullVerdict, paste, selectedTab, story, verdict } from "../helpers/lab";
+import { button, clusters, editor, expectInFullVerdict, openFullVerdict, paste, selectedTab, story, verdict } from "../helpers/lab";
 import { open, ready } from "../helpers/page";
 
 const fixture = (path: string): string => readFileSync(`${test.info().project.testDir}/../../crates/${path}`, "utf8");
@@ -18,6 +18,7 @@ for (const [release, names] of Object.entries(LINKS)) {
       const [link, headline] = lines.slice(lines.indexOf(name) + 1);
       if (!link || !headline) throw new Error(`links.txt has no entry ${name}`);
       await open(page, link.replace("https://example.org/", ""));
+      if (name === "recording") await openFullVerdict(page);
       await expect(page.getByRole("main")).toContainText(headline.replace("= ", ""));
     });
   }
