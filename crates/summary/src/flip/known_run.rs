@@ -202,6 +202,8 @@ fn present_interruption(
         ServiceState::Stopped(_) => stopped,
         _ if growing.is_some_and(|it| it.kind == DelayKind::NothingNew) => stopped,
         ServiceState::Delayed(_) => Interruption::Waiting,
-        ServiceState::Running | ServiceState::AtReplacedLeader(_) => delay.map_or(Interruption::None, Interruption::Ended),
+        ServiceState::Running | ServiceState::AtReplacedLeader(_) => {
+            delay.map_or(Interruption::None, Interruption::Ended)
+        }
     }
 }
