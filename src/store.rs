@@ -10,6 +10,7 @@ use highwater_core::kafka::settings::Settings;
 use highwater_core::sim::Instant;
 use highwater_diagram::cluster::Motion;
 use highwater_diagram::marks::LegendEntry;
+use highwater_diagram::side::Side;
 use highwater_lab::session::axes::HeldAxes;
 use highwater_lab::session::comparison::ComparedRun;
 use highwater_lab::session::{Command, RunResult, Session};
@@ -162,9 +163,11 @@ impl Lab {
         at.plus(Millis(ahead as u64))
     }
 
-    /// The result of run B if `is_b` and there is one, else that of run A. Reactive.
-    pub fn result(self, is_b: bool) -> Arc<RunResult> {
-        if is_b && let Some(b) = self.run_b.get() {
+    /// The result of a run. Outside a comparison, both sides give run A's. Reactive.
+    pub fn result(self, side: Side) -> Arc<RunResult> {
+        if side == Side::B
+            && let Some(b) = self.run_b.get()
+        {
             b.result.clone()
         } else {
             self.run.get()

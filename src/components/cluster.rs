@@ -23,6 +23,7 @@ use highwater_core::kafka::message::Node;
 use highwater_diagram::cluster::{Row, busy_links, labels, wires};
 use highwater_diagram::marks::LegendEntry;
 use highwater_diagram::part::{FigurePart, Parts};
+use highwater_diagram::side::Side;
 use highwater_i18n::say;
 use highwater_lab::controls::Controls;
 use highwater_lab::session::Session;
@@ -74,9 +75,9 @@ pub fn ClusterView(
     /// Draws one run with a line for each node, and fills the height of its parent.
     #[prop(optional)]
     is_stage: bool,
-    /// Whether the stage shows run B of a comparison.
+    /// The run that the stage shows.
     #[prop(optional)]
-    is_b: bool,
+    side: Side,
 ) -> impl IntoView {
     let lab = use_lab();
     let text = use_text();
@@ -87,25 +88,25 @@ pub fn ClusterView(
     record_row::clear_column_on_outside_tap(has_record_rows);
     let extras = StoredValue::new(extras);
 
-    let board = move |is_b: bool, hw_guess| {
+    let board = move |side: Side, hw_guess| {
         // Most ticks of live play pass no event, and a snapshot replays part of the run.
         let instant = Memo::new(move |_| {
             let now = lab.playhead.get();
             if lab.is_live.get() && lab.playing.get() {
-                lab.result(is_b).last_cluster_change(now)
+                lab.result(side).last_cluster_change(now)
             } else {
                 now
             }
         });
         let context = lab.select(move |it| {
             if is_stage {
-                Some(it.stage_context(&lab.result(is_b), parts.get()))
+                Some(it.stage_context(&lab.result(side), parts.get()))
             } else {
-                it.row_context(&lab.result(is_b), parts.get())
+                it.row_context(&lab.result(side), parts.get())
             }
         });
         let snapshot = Memo::new(move |_| {
-            let result = lab.result(is_b);
+            let result = lab.result(side);
             let is_half_width = is_comparing.get() || parts.get().tree;
             let mut snapshot = match context.get() {
                 Some(context) if is_stage => {
@@ -122,12 +123,12 @@ pub fn ClusterView(
         });
         let rows = Memo::new(move |_| snapshot.read().rows_grouped_by_zone(parts.get()));
         let busy_links = Memo::new(move |_| match lab.present.get() {
-            Some(now) => busy_links(&lab.result(is_b).run, now, &snapshot.read().links),
+            Some(now) => busy_links(&lab.result(side).run, now, &snapshot.read().links),
             None => Vec::new(),
         });
 
         Board {
-            is_b,
+            side,
             is_stage,
             snapshot,
             rows,
@@ -139,8 +140,8 @@ pub fn ClusterView(
             extras,
         }
     };
-    let first = board(is_b, hw_guess);
-    let second = board(true, None);
+    let first = board(side, hw_guess);
+    let second = board(Side::B, None);
     let has_second = move || is_comparing.get() && !is_stage;
 
     // During playback, legend entries are added but never removed, so that the legend does not
@@ -212,16 +213,16 @@ fn node_view(board: Board, node: Node) -> AnyView {
 fn Nodes(board: Board) -> impl IntoView {
     let lab = use_lab();
     let text = use_text();
-    let is_b = board.is_b;
+    let side = board.side;
     let overrides = use_context::<ClusterOverrides>().unwrap_or_default();
     let keeps_gutter = overrides.keeps_gutter;
-    let name = overrides.run_names.map(|[a, b]| if is_b { b } else { a });
-    let note = overrides.run_notes.map(|[a, b]| if is_b { b } else { a });
-    let letter = if is_b { 'B' } else { 'A' };
+    let name = overrides.run_names.map(|names| names[side].clone());
+    let note = overrides.run_notes.map(|notes| notes[side].clone());
+    let letter = side.letter();
 
     let heading = move || {
-        let [a, b] = lab.with_content(|session| differing_settings(text, session))?;
-        let settings = name.clone().unwrap_or(if is_b { b } else { a });
+        let differing = lab.with_content(|session| differing_settings(text, session))?;
+        let settings = name.as_ref().unwrap_or(&differing[side]).clone();
         Some(view! {
             <p class="cl-run" title=settings.clone()>
                 <b>{letter}</b>" "{settings.clone()}{note.as_ref().map(ViewFn::run)}

@@ -6,10 +6,11 @@ mod state;
 use std::time::Duration;
 
 use highwater_core::sim::Instant;
+use highwater_diagram::side::Side;
 use highwater_i18n::say;
 use leptos::prelude::*;
 
-use super::segmented::bool_switch;
+use super::segmented::{bool_switch, side_switch};
 use crate::i18n::use_text;
 use crate::store::{shared_memo, use_lab};
 use operator::OperatorView;
@@ -24,9 +25,9 @@ pub fn Inspector() -> impl IntoView {
     let lab = use_lab();
     let text = use_text();
     let shows_operator = RwSignal::new(false);
-    let in_b = RwSignal::new(false);
+    let side = RwSignal::new(Side::A);
     let instant = use_throttled_playhead();
-    let result = shared_memo(move || lab.result(in_b.get()));
+    let result = shared_memo(move || lab.result(side.get()));
     let views = [say!(text, InspectorState), say!(text, InspectorOperator)];
 
     view! {
@@ -34,7 +35,7 @@ pub fn Inspector() -> impl IntoView {
             <div class="inspector-tools">
                 {bool_switch(say!(text, InspectorView), views, shows_operator)}
                 <Show when=move || lab.run_b.read().is_some()>
-                    {bool_switch(say!(text, InspectorRun), ["A", "B"].map(String::from), in_b)}
+                    {side_switch(say!(text, InspectorRun), side)}
                 </Show>
                 <h2>{move || say!(text, InspectorAt, at = instant.get().at)}</h2>
             </div>

@@ -1,5 +1,6 @@
 //! The parts of a page that only live play needs.
 
+use highwater_diagram::side::Side;
 use highwater_diagram::with_non_breaking_durations;
 use highwater_i18n::answer::{Part, short_cause};
 use highwater_i18n::say;
@@ -25,12 +26,12 @@ pub struct Cause {
 /// A cause, with the letter of its run if compared runs have different ones.
 pub type CauseOfRun = (Option<&'static str>, Cause);
 
-/// Describes run A (`false`), and run B (`true`) if there is one and it differs. Reactive.
-fn causes_of_runs(lab: Lab, describe: impl Fn(bool) -> Cause) -> Vec<CauseOfRun> {
-    let a = describe(false);
+/// Describes run A, and run B if there is one and it differs. Reactive.
+fn causes_of_runs(lab: Lab, describe: impl Fn(Side) -> Cause) -> Vec<CauseOfRun> {
+    let a = describe(Side::A);
     let is_comparing = lab.run_b.read().is_some();
-    match is_comparing.then(|| describe(true)) {
-        Some(b) if b != a => vec![(Some("A"), a), (Some("B"), b)],
+    match is_comparing.then(|| describe(Side::B)) {
+        Some(b) if b != a => vec![(Some(Side::A.letter()), a), (Some(Side::B.letter()), b)],
         _ => vec![(None, a)],
     }
 }
@@ -41,12 +42,12 @@ pub fn use_causes(suggests_fault: bool) -> Memo<Vec<CauseOfRun>> {
     let lab = use_lab();
     let text = use_text();
 
-    let of_whole_run = move |is_b| Cause {
-        words: short_cause(text, lab.result(is_b).answer()),
+    let of_whole_run = move |side| Cause {
+        words: short_cause(text, lab.result(side).answer()),
         is_counting: false,
     };
-    let of_present = move |is_b, now| {
-        let result = lab.result(is_b);
+    let of_present = move |side, now| {
+        let result = lab.result(side);
         let present = Present::new(text, &result, now);
         let suggestion =
             (suggests_fault && present.is_before_any_fault()).then(|| say!(text, LiveTryFault));
@@ -72,9 +73,9 @@ pub fn use_causes(suggests_fault: bool) -> Memo<Vec<CauseOfRun>> {
             };
             return vec![(None, reply)];
         }
-        causes_of_runs(lab, |is_b| match present {
-            Some(now) => of_present(is_b, now),
-            None => of_whole_run(is_b),
+        causes_of_runs(lab, |side| match present {
+            Some(now) => of_present(side, now),
+            None => of_whole_run(side),
         })
     })
 }
@@ -149,8 +150,8 @@ pub fn Announcements() -> impl IntoView {
     let line = move |part: Option<Part>| {
         let words = Memo::new(move |_| {
             let now = lab.present.get()?;
-            let describe = |is_b| {
-                let result = lab.result(is_b);
+            let describe = |side| {
+                let result = lab.result(side);
                 let present = Present::new(text, &result, now);
                 match part {
                     Some(part) => Some(present.announcement(part)),

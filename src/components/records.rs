@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use highwater_diagram::side::Side;
 use highwater_i18n::arg::{millis, record_range};
 use highwater_i18n::say;
 use highwater_lab::record_table::{COLUMNS, cells, remarks};
@@ -35,8 +36,8 @@ pub fn RecordsTable() -> impl IntoView {
         let b = lab.run_b.get().map(|b| b.result.clone());
         let limit = limit.get();
         view! {
-            <RunRecordsTable result=a.clone() other=b.clone() limit is_b=false />
-            {b.map(|b| view! { <RunRecordsTable result=b other=Some(a) limit is_b=true /> })}
+            <RunRecordsTable result=a.clone() other=b.clone() limit side=Side::A />
+            {b.map(|b| view! { <RunRecordsTable result=b other=Some(a) limit side=Side::B /> })}
         }
     };
 
@@ -58,20 +59,15 @@ fn RunRecordsTable(
     /// The other run of a comparison. Cells that differ from it are marked.
     other: Option<Arc<RunResult>>,
     limit: usize,
-    is_b: bool,
+    side: Side,
 ) -> impl IntoView {
     let text = use_text();
     let title = match other {
-        Some(_) => say!(
-            text,
-            InRun,
-            run = if is_b { "B" } else { "A" },
-            text = say!(text, Verdict)
-        ),
+        Some(_) => say!(text, InRun, run = side.letter(), text = say!(text, Verdict)),
         None => say!(text, Verdict),
     };
     let rows = (0..result.verdict.records.len().min(limit))
-        .map(|index| view! { <RecordRow result=result.clone() other=other.clone() index is_b /> });
+        .map(|index| view! { <RecordRow result=result.clone() other=other.clone() index side /> });
 
     view! {
         <div class="data-table" tabindex="0" role="region" aria-label=title.clone()>
@@ -95,7 +91,7 @@ fn RecordRow(
     result: Arc<RunResult>,
     other: Option<Arc<RunResult>>,
     index: usize,
-    is_b: bool,
+    side: Side,
 ) -> impl IntoView {
     let lab = use_lab();
     let text = use_text();
@@ -107,7 +103,7 @@ fn RecordRow(
     let other = other
         .as_ref()
         .and_then(|other| Some((other.verdict.records.get(index)?, &other.impact)));
-    let baseline = if is_b {
+    let baseline = if side == Side::B {
         other.map(|(record, _)| record)
     } else {
         None

@@ -1,7 +1,8 @@
 //! The line that says what runs A and B are.
 
+use highwater_diagram::side::Side;
 use highwater_i18n::say;
-use highwater_lab::session::run_names::{LETTERS, differing_settings};
+use highwater_lab::session::run_names::differing_settings;
 use leptos::prelude::*;
 
 use crate::i18n::use_text;
@@ -14,18 +15,13 @@ pub fn RunKey() -> impl IntoView {
     let text = use_text();
     let settings = Memo::new(move |_| lab.with_content(|it| differing_settings(text, it)));
 
-    let run = |(letter, settings): (&'static str, String)| {
-        view! { <span><b class="run-letter">{letter}</b>" "{settings}</span>" " }
+    let run = |(side, settings): (Side, String)| {
+        view! { <span><b class="run-letter">{side.letter()}</b>" "{settings}</span>" " }
     };
     move || {
         let content = match settings.get()? {
             [a, b] if a == b => say!(text, ComparisonSameSettings).into_any(),
-            both => LETTERS
-                .into_iter()
-                .zip(both)
-                .map(run)
-                .collect_view()
-                .into_any(),
+            both => Side::enumerate(both).map(run).collect_view().into_any(),
         };
         Some(view! {
             <p class="run-key" role="group" aria-label=say!(text, ComparisonRuns)>{content}</p>

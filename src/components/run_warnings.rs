@@ -1,6 +1,7 @@
 //! Warnings and notes about a run, such as where the script's client library differs from the
 //! simulated Java client.
 
+use highwater_diagram::side::Side;
 use highwater_i18n::say;
 use highwater_i18n::warnings::{WarningSeverity, script_warnings};
 use highwater_lab::session::RunResult;
@@ -23,7 +24,7 @@ pub fn RunWarnings(
         let mut all = warnings_of(&lab.run.read());
         for mut warning in lab.run_b.get().iter().flat_map(|b| warnings_of(&b.result)) {
             if all.iter().all(|known| known.text != warning.text) {
-                warning.text = say!(text, InRun, run = "B", text = warning.text);
+                warning.text = say!(text, InRun, run = Side::B.letter(), text = warning.text);
                 all.push(warning);
             }
         }

@@ -2,6 +2,7 @@
 
 use std::cell::Cell;
 
+use highwater_diagram::side::Side;
 use leptos::prelude::*;
 
 thread_local! {
@@ -53,5 +54,14 @@ pub fn Segmented<T: Clone + std::hash::Hash + Eq + Send + Sync + 'static>(
 pub fn bool_switch(label: String, [off, on]: [String; 2], value: RwSignal<bool>) -> impl IntoView {
     let options = Signal::stored(vec![(false, off), (true, on)]);
     let on_change = Callback::new(move |on| value.set(on));
+    view! { <Segmented label options value=value.into() on_change /> }
+}
+
+/// A switch between runs A and B.
+pub fn side_switch(label: String, value: RwSignal<Side>) -> impl IntoView {
+    let options = Signal::stored(Vec::from(
+        Side::BOTH.map(|side| (side, side.letter().to_owned())),
+    ));
+    let on_change = Callback::new(move |side| value.set(side));
     view! { <Segmented label options value=value.into() on_change /> }
 }

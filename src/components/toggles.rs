@@ -4,8 +4,8 @@
 use std::sync::Arc;
 
 use highwater_core::kafka::settings::Settings;
+use highwater_diagram::side::Side;
 use highwater_i18n::say;
-use highwater_lab::session::run_names::LETTERS;
 use highwater_lab::session::{Command, RunResult};
 use highwater_lab::toggle::{Toggle, value_label};
 use highwater_summary::trial::SettingsChange;
@@ -22,9 +22,9 @@ pub fn Toggles(
     /// The settings to show. All four by default.
     #[prop(optional)]
     which: Option<Vec<Toggle>>,
-    /// Controls run B instead of run A.
+    /// The run to control. A by default.
     #[prop(optional)]
-    b: bool,
+    side: Side,
     /// Marks the toggles with their run's letter during a comparison.
     #[prop(optional)]
     names_run: bool,
@@ -33,41 +33,40 @@ pub fn Toggles(
     let controls = Toggle::ALL
         .into_iter()
         .filter(is_shown)
-        .map(|toggle| view! { <LabToggle toggle b /> });
+        .map(|toggle| view! { <LabToggle toggle side /> });
 
     let lab = use_lab();
     let letter = move || {
         (names_run && lab.run_b.read().is_some())
-            .then(|| view! { <b class="run-letter">{LETTERS[usize::from(b)]}</b> })
+            .then(|| view! { <b class="run-letter">{side.letter()}</b> })
     };
     view! { <div class="toggles">{letter}{controls.collect_view()}</div> }
 }
 
 /// A toggle of the [`Lab`](crate::store::Lab) in the context.
 #[component]
-fn LabToggle(toggle: Toggle, b: bool) -> impl IntoView {
+fn LabToggle(toggle: Toggle, side: Side) -> impl IntoView {
     let lab = use_lab();
     let text = use_text();
 
-    let run = Signal::derive(move || lab.result(b));
+    let run = Signal::derive(move || lab.result(side));
     let differs = Signal::derive(move || {
-        b && shown_value(toggle, run.get().script.settings())
-            != shown_value(toggle, &lab.settings.read())
+        side == Side::B
+            && shown_value(toggle, run.get().script.settings())
+                != shown_value(toggle, &lab.settings.read())
     });
     let on_change = Callback::new(move |value| {
         let name = toggle.name().to_owned();
-        lab.dispatch(if b {
-            Command::Compare(SettingsChange::of(&name, value))
-        } else {
-            Command::SetSetting { name, value }
+        lab.dispatch(match side {
+            Side::A => Command::SetSetting { name, value },
+            Side::B => Command::Compare(SettingsChange::of(&name, value)),
         });
     });
 
     let name = toggle.label(text);
-    let label = if b {
-        say!(text, InRun, run = "B", text = name)
-    } else {
-        name.clone()
+    let label = match side {
+        Side::A => name.clone(),
+        Side::B => say!(text, InRun, run = side.letter(), text = name),
     };
     view! { <ToggleControl toggle run name label differs on_change /> }
 }

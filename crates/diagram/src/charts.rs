@@ -31,6 +31,7 @@ use highwater_core::kafka::ids::Millis;
 use highwater_i18n::arg::millis;
 use highwater_i18n::{Text, say};
 
+use crate::side::Side;
 use crate::steps::labels::{clock_time, duration};
 use crate::timeline::Pace;
 use crate::view::{Panel, Source, TimelineOptions, all_brokers};
@@ -267,29 +268,31 @@ impl Charts {
     }
 
     /// The HW's strip and then the brokers', in run A (`side` 0) or B (1).
-    pub fn strips(&self, side: usize) -> &[Strip] {
-        self.sides.get(side).map_or(&[], |side| &side.strips)
+    pub fn strips(&self, side: Side) -> &[Strip] {
+        self.sides
+            .get(side.index())
+            .map_or(&[], |side| &side.strips)
     }
 
     /// The data of the producer's or the consumer's chart, if it is shown.
-    pub fn counts(&self, side: usize, panel: Panel) -> Option<&Counts> {
+    pub fn counts(&self, side: Side, panel: Panel) -> Option<&Counts> {
         self.chart(side, panel).map(|chart| &chart.counts)
     }
 
     /// All labels of that chart, the worst first. Two at most are drawn.
-    pub fn labels(&self, side: usize, panel: Panel) -> &[Label] {
+    pub fn labels(&self, side: Side, panel: Panel) -> &[Label] {
         self.chart(side, panel).map_or(&[], |chart| &chart.labels)
     }
 
     /// The name of run A (0) or B (1). It is empty outside a comparison.
-    pub fn name(&self, side: usize) -> &str {
-        self.sides.get(side).map_or("", |side| &side.name)
+    pub fn name(&self, side: Side) -> &str {
+        self.sides.get(side.index()).map_or("", |side| &side.name)
     }
 
     /// Describes the charts of run A (`side` 0) or B (1) for screen readers: the incidents, and
     /// each chart's labels.
-    pub fn describe(&self, side: usize) -> String {
-        let parts = self.sides.get(side).into_iter().flat_map(|side| {
+    pub fn describe(&self, side: Side) -> String {
+        let parts = self.sides.get(side.index()).into_iter().flat_map(|side| {
             let history = side.history.iter().map(String::as_str);
             history.chain(side.charts.iter().map(|chart| chart.summary.as_str()))
         });
@@ -297,20 +300,20 @@ impl Charts {
     }
 
     /// Like [`Charts::describe`], without the figures that change in every frame of live play.
-    pub fn describe_incidents(&self, side: usize) -> String {
+    pub fn describe_incidents(&self, side: Side) -> String {
         self.sides
-            .get(side)
+            .get(side.index())
             .map_or_else(String::new, |side| side.history.join("; "))
     }
 
     /// The labels of all outages of that chart, whether or not they are shaded.
-    pub fn outage_labels(&self, side: usize, panel: Panel) -> impl Iterator<Item = &str> {
+    pub fn outage_labels(&self, side: Side, panel: Panel) -> impl Iterator<Item = &str> {
         let bands = self.chart(side, panel).into_iter().flat_map(|it| &it.bands);
         bands.map(|band| band.label.as_str())
     }
 
-    fn chart(&self, side: usize, panel: Panel) -> Option<&Chart> {
-        let charts = &self.sides.get(side)?.charts;
+    fn chart(&self, side: Side, panel: Panel) -> Option<&Chart> {
+        let charts = &self.sides.get(side.index())?.charts;
         charts.iter().find(|chart| chart.panel == panel)
     }
 

@@ -18,6 +18,7 @@ pub mod outcomes;
 pub mod part;
 mod pause;
 pub mod picture;
+pub mod side;
 pub mod steps;
 pub mod story;
 pub mod style;

@@ -32,6 +32,7 @@ use highwater_summary::scenes::Scenes;
 
 use crate::marks::{Fill, Line, RecordMark};
 use crate::part::Parts;
+use crate::side::Side;
 use crate::steps::Label;
 use crate::steps::labels::of_broker;
 use crate::view::Source;
@@ -113,8 +114,8 @@ pub struct SceneHeading {
     /// The scene's number, from 1. In a comparison, the scenes of A and B at the same point in the
     /// script share a number.
     pub number: usize,
-    /// "A" or "B" if the row belongs to only one run of a comparison, and otherwise empty.
-    pub run: &'static str,
+    /// The run that the row belongs to, if it belongs to only one run of a comparison.
+    pub side: Option<Side>,
     /// The idle time before the scene, such as "10.1 s later". Empty for the first scene and for a
     /// pause under 2 s.
     pub pause: String,
@@ -202,13 +203,18 @@ pub struct LogBlock {
 }
 
 impl SceneHeading {
+    /// The letter after the number. Empty unless the row belongs to only one run of a comparison.
+    pub fn letter(&self) -> &'static str {
+        self.side.map_or("", Side::letter)
+    }
+
     /// The heading as one line, such as "8. 10.1 s later: The controller declares broker 1 dead".
     pub fn describe(&self, text: &Text) -> String {
         let title = match self.pause.as_str() {
             "" => self.title.clone(),
             pause => say!(text, TimelineDetail, a = pause, b = self.title),
         };
-        format!("{}{}. {title}", self.number, self.run)
+        format!("{}{}. {title}", self.number, self.letter())
     }
 }
 

@@ -1,6 +1,7 @@
 //! Describes the first difference between runs A and B.
 
 use highwater_core::sim::compare::{Kind, Moment, Subject, send_in_b};
+use highwater_diagram::side::Side;
 use highwater_i18n::because::because;
 use highwater_i18n::difference::sentence;
 use highwater_i18n::impact::blocker;
@@ -48,7 +49,8 @@ pub fn summarize(text: &Text, a: &RunResult, b: &ComparedRun) -> ComparisonSumma
     let causes = if in_a == in_b {
         [in_a, None]
     } else {
-        [("A", in_a), ("B", in_b)].map(|(run, cause)| Some(say!(text, InRun, run, text = cause?)))
+        [(Side::A, in_a), (Side::B, in_b)]
+            .map(|(side, cause)| Some(say!(text, InRun, run = side.letter(), text = cause?)))
     };
 
     ComparisonSummary {

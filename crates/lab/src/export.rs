@@ -14,6 +14,7 @@ mod table;
 use highwater_diagram::file::SvgFile;
 use highwater_diagram::part::PartView;
 use highwater_diagram::picture::{Figure, TextStyle};
+use highwater_diagram::side::Side;
 use highwater_i18n::{Text, say};
 
 pub use self::options::{ExportOptions, WIDTH, WIDTH_OF_TWO, WIDTHS};
@@ -286,9 +287,9 @@ fn title_and_description(
         return (format!("{name} {verdict}"), about);
     };
 
-    let verdicts = [("A", verdict), ("B", compared.result.headline(text).title)];
-    let verdicts = verdicts
-        .map(|(run, verdict)| say!(text, InRun, run, text = verdict))
+    let verdicts = [verdict, compared.result.headline(text).title];
+    let verdicts = Side::BOTH
+        .map(|side| say!(text, InRun, run = side.letter(), text = verdicts[side]))
         .join(" ");
     (format!("{name} {verdicts}"), format!("{about} {verdicts}"))
 }

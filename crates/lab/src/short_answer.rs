@@ -1,6 +1,7 @@
 //! The short answer: one result and its reason. The lab and `answer=short` share it.
 
 use highwater_diagram::part::{FigurePart, Parts};
+use highwater_diagram::side::Side;
 use highwater_i18n::answer::{self, Part, PartText, Severity};
 use highwater_i18n::prevention::traffic_name;
 use highwater_i18n::{Text, say};
@@ -10,7 +11,6 @@ use highwater_summary::trial::AnswerDiff;
 use highwater_summary::{Finding, Service};
 
 use crate::session::present::Present;
-use crate::session::run_names::LETTERS;
 use crate::session::{RunResult, Session};
 
 /// The lab's reason has at most this many sentences, and a figure's has one.
@@ -175,9 +175,14 @@ fn reason(text: &Text, session: &Session, count: usize) -> Vec<String> {
     let own = cause(session.result(), count);
     match session.compared() {
         Some(b) if cause(&b.result, count) != own => {
-            let runs = session.runs().zip(LETTERS);
-            let lines = runs.filter_map(|(result, run)| {
-                Some(say!(text, InRun, run, text = cause(result, 1).pop()?))
+            let runs = Side::enumerate(session.runs());
+            let lines = runs.filter_map(|(side, result)| {
+                Some(say!(
+                    text,
+                    InRun,
+                    run = side.letter(),
+                    text = cause(result, 1).pop()?
+                ))
             });
             lines.collect()
         }

@@ -233,7 +233,7 @@ impl Embed {
         let story = SceneTitles::untitled_story(&text, &session, &options.figure);
         let headings = story.rows.iter().map(|row| &row.heading);
         headings
-            .map(|it| (format!("{}{}", it.number, it.run), it.title.clone()))
+            .map(|it| (format!("{}{}", it.number, it.letter()), it.title.clone()))
             .collect()
     }
 

@@ -4,6 +4,7 @@
 use highwater_core::kafka::ids::BrokerId;
 use highwater_core::kafka::message::Node;
 use highwater_core::sim::Instant;
+use highwater_diagram::side::Side;
 use serde::{Deserialize, Serialize};
 
 use crate::clip::Cue;
@@ -28,8 +29,7 @@ pub struct DecisionLine {
 /// Where and when a line is shown. It is the same in every language.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Place {
-    /// The index of its run among those of the step.
-    pub side: usize,
+    pub side: Side,
     /// The broker that decides. `None` for the controller.
     pub broker: Option<u32>,
     /// The index of its sentence in the walkthrough. `None` if the step or its answer names it.
@@ -77,11 +77,11 @@ impl DecisionLine {
 pub struct Decisions(pub Vec<DecisionLine>);
 
 impl Decisions {
-    /// The line that the step's run number `side` shows while `sentence` of the walkthrough is
+    /// The line that the step's run `side` shows while `sentence` of the walkthrough is
     /// marked.
     pub fn shown(
         &self,
-        side: usize,
+        side: Side,
         sentence: Option<usize>,
         playhead: Instant,
         is_asking: bool,
@@ -93,7 +93,7 @@ impl Decisions {
     }
 
     /// Every line that the card of `node` shows at some time.
-    pub fn of_node(&self, side: usize, node: Node) -> impl Iterator<Item = &DecisionLine> {
+    pub fn of_node(&self, side: Side, node: Node) -> impl Iterator<Item = &DecisionLine> {
         self.0
             .iter()
             .filter(move |line| line.place.side == side && line.place.node() == node)

@@ -3,15 +3,13 @@
 use highwater_core::kafka::ids::Millis;
 use highwater_core::sim::Instant;
 use highwater_diagram::charts::{Charts, Lanes};
+use highwater_diagram::side::Side;
 use highwater_diagram::timeline::Timeline;
 use highwater_i18n::Text;
 use highwater_lab::session::{Session, views};
 use serde::{Deserialize, Serialize};
 
 use crate::clip::Cue;
-
-/// The letters that label the two runs in a step that compares them.
-pub const RUN_LETTERS: [char; 2] = ['A', 'B'];
 
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct StepLanes {
@@ -47,7 +45,7 @@ impl StepLanes {
     ) -> Charts {
         let mut sources = views::sources(text, session, timelines);
         if let [a, b] = &mut sources[..] {
-            [a.name, b.name] = RUN_LETTERS.map(String::from);
+            [a.name, b.name] = Side::BOTH.map(|side| side.letter().to_owned());
         }
         self.lanes.charts(&sources, now, text)
     }

@@ -8,6 +8,7 @@ use highwater_core::kafka::message::Node;
 use highwater_core::sim::{Instant, Run};
 use highwater_diagram::cluster::ClusterSnapshot;
 use highwater_diagram::part::Parts;
+use highwater_diagram::side::Side;
 use serde::{Deserialize, Serialize};
 
 use crate::clip::Cue;
@@ -49,9 +50,8 @@ impl Walkthrough {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Moment {
     pub at: Cue,
-    /// The index of the subject's run among those of the step. `None` if the sentence is about all
-    /// of them.
-    pub side: Option<usize>,
+    /// The subject's run. `None` if the sentence is about all runs of the step.
+    pub side: Option<Side>,
     pub subject: Subject,
 }
 
@@ -112,8 +112,8 @@ impl Moment {
         self.at.into()
     }
 
-    /// Whether the subject is in the step's run number `side`.
-    pub fn is_in(&self, side: usize) -> bool {
+    /// Whether the subject is in the step's run `side`.
+    pub fn is_in(&self, side: Side) -> bool {
         self.side.is_none_or(|own| own == side)
     }
 

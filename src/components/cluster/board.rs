@@ -6,6 +6,7 @@ use highwater_core::kafka::ids::Offset;
 use highwater_core::kafka::message::Node;
 use highwater_diagram::cluster::{ClusterSnapshot, Link, Replica, Row, Wire};
 use highwater_diagram::part::Parts;
+use highwater_diagram::side::Side;
 use highwater_lab::controls::Controls;
 use leptos::prelude::*;
 
@@ -13,8 +14,8 @@ use super::ClusterExtras;
 
 #[derive(Clone, Copy)]
 pub struct Board {
-    /// Whether the board shows run B of a comparison.
-    pub is_b: bool,
+    /// The run that the board shows.
+    pub side: Side,
     /// Whether each node is a line of the stage, instead of a card.
     pub is_stage: bool,
     pub snapshot: Memo<ClusterSnapshot>,

@@ -15,13 +15,13 @@ use crate::store::use_lab;
 #[component]
 pub fn Arrows(state: MessagesState, drawing: DiagramOverlayInput) -> impl IntoView {
     let DiagramOverlayInput {
-        is_b,
+        side,
         diagram,
         window,
     } = drawing;
     let lab = use_lab();
     let text = use_text();
-    let side = state.run_messages(is_b);
+    let messages = state.run_messages(side);
 
     let targets = move || {
         let diagram = diagram.get();
@@ -33,16 +33,16 @@ pub fn Arrows(state: MessagesState, drawing: DiagramOverlayInput) -> impl IntoVi
 
     let selected = move || {
         let id = state.selected.get()?;
-        (state.in_b.get() == is_b).then_some(id)
+        (state.side.get() == side).then_some(id)
     };
-    let paired = move || counterpart(&side.result.get().run, selected()?).map(|other| other.id);
+    let paired = move || counterpart(&messages.result.get().run, selected()?).map(|other| other.id);
     let highlight = move |id: Option<MessageId>| {
         let diagram = diagram.get();
         Some(row_outline_path(&diagram, diagram.row_of_message(id?)?))
     };
 
     let select = move |id| {
-        state.in_b.set(is_b);
+        state.side.set(side);
         state.select(id);
     };
     let navigate = move |event: KeyboardEvent| {
@@ -50,7 +50,7 @@ pub fn Arrows(state: MessagesState, drawing: DiagramOverlayInput) -> impl IntoVi
         event.prevent_default();
         event.stop_propagation();
         if let Some(id) = step.target(
-            &side.result.get().run,
+            &messages.result.get().run,
             &diagram.get(),
             selected(),
             lab.playhead.get().at,
@@ -70,7 +70,7 @@ pub fn Arrows(state: MessagesState, drawing: DiagramOverlayInput) -> impl IntoVi
     };
 
     view! {
-        <g id=side.id class="arrows" tabindex="0" role="group" aria-label=label on:keydown=navigate>
+        <g id=messages.id class="arrows" tabindex="0" role="group" aria-label=label on:keydown=navigate>
             <path class="arrow-paired" d=move || highlight(paired()) />
             <path class="arrow-selected" d=move || highlight(selected()) />
             <For each=targets key=Clone::clone let((id, path))>

@@ -2,6 +2,7 @@
 
 use highwater_core::kafka::message::Body;
 use highwater_core::sim::{MessageRecord, Run};
+use highwater_diagram::side::Side;
 use highwater_i18n::because::Narrator;
 use highwater_i18n::say;
 use highwater_lab::message_fields::{fields, name, purpose};
@@ -19,8 +20,8 @@ const PANEL_ID: &str = "message-details";
 #[component]
 pub fn MessageDetails(state: MessagesState) -> impl IntoView {
     let text = use_text();
-    let panel = move |(is_b, id)| {
-        let result = state.run_messages(is_b).result.get_untracked();
+    let panel = move |(side, id)| {
+        let result = state.run_messages(side).result.get_untracked();
         let run = &result.run;
         let record = messages::find(&result.run, id)?;
         let body = &record.message.body;
@@ -41,7 +42,7 @@ pub fn MessageDetails(state: MessagesState) -> impl IntoView {
                 aria-label=say!(text, MessageDetails)
             >
                 <div class="message-title">
-                    <h2 translate="no">{is_b.then_some("B: ")}{name(body)}</h2>
+                    <h2 translate="no">{(side == Side::B).then_some("B: ")}{name(body)}</h2>
                     <button type="button" class="btn plain" on:click=move |_| state.close()>
                         {say!(text, Close)}
                     </button>
@@ -61,7 +62,7 @@ pub fn MessageDetails(state: MessagesState) -> impl IntoView {
     };
 
     // Recreate the panel for each selected message, so that it starts scrolled to the top.
-    let selection = move || state.selected.get().map(|id| (state.in_b.get(), id));
+    let selection = move || state.selected.get().map(|id| (state.side.get(), id));
     view! { <For each=selection key=|selection| *selection children=panel /> }
 }
 

@@ -6,6 +6,7 @@ use highwater_diagram::clock::SegmentKind;
 use highwater_diagram::messages::idle::MessageIndex;
 use highwater_diagram::messages::{Diagram, Layout, MessageRow, RowKind};
 use highwater_diagram::part::Parts;
+use highwater_diagram::side::Side;
 use highwater_lab::session::{Command, Session, run_names, views};
 use leptos::html::Div;
 use leptos::prelude::*;
@@ -26,7 +27,7 @@ const MAX_RENDERED_HEIGHT: u32 = 4_000;
 /// The sequence diagram of run A or run B, as passed to the overlay that makes its rows selectable.
 #[derive(Clone, Copy)]
 pub struct DiagramOverlayInput {
-    pub is_b: bool,
+    pub side: Side,
     pub diagram: Memo<Arc<Diagram>>,
     /// The vertical range of the diagram whose rows are rendered, as `(top, bottom)` in px.
     pub window: Memo<(u32, u32)>,
@@ -48,9 +49,9 @@ pub fn SequenceDiagrams(
     let timelines = use_timelines(Session::horizon);
     view! {
         <div class="messages-runs">
-            <RunDiagram is_b=false timelines overlay compact />
+            <RunDiagram side=Side::A timelines overlay compact />
             <Show when=move || lab.run_b.read().is_some()>
-                <RunDiagram is_b=true timelines overlay compact />
+                <RunDiagram side=Side::B timelines overlay compact />
             </Show>
         </div>
     }
@@ -58,7 +59,7 @@ pub fn SequenceDiagrams(
 
 #[component]
 fn RunDiagram(
-    is_b: bool,
+    side: Side,
     timelines: RunTimelines,
     overlay: Option<Callback<DiagramOverlayInput, AnyView>>,
     compact: Signal<bool>,
@@ -69,7 +70,7 @@ fn RunDiagram(
 
     // Whether routine fetches are left out to save height.
     let brief = RwSignal::new(false);
-    let diagram = use_diagram(is_b, timelines, use_width(scroller), brief);
+    let diagram = use_diagram(side, timelines, use_width(scroller), brief);
     let restore = move || {
         lab.track_content();
         brief.set(false);
@@ -98,7 +99,7 @@ fn RunDiagram(
     let playhead_y = Memo::new(move |_| {
         diagram
             .get()
-            .y_after_events(lab.result(is_b).run.events_before(lab.playhead.get()))
+            .y_after_events(lab.result(side).run.events_before(lab.playhead.get()))
     });
     Effect::new(move || {
         let _ = (playhead_y.get(), lab.playhead.get());
@@ -127,7 +128,7 @@ fn RunDiagram(
         >
             <div class="messages-head">
                 <b>
-                    {move || lab.with_content(|session| run_names::run_name(text, session, usize::from(is_b)))}
+                    {move || lab.with_content(|session| run_names::run_name(text, session, side))}
                 </b>
                 <svg
                     aria-hidden="true"
@@ -145,7 +146,7 @@ fn RunDiagram(
                         aria-hidden="true"
                         inner_html=move || diagram.get().markup(window.get().0, window.get().1)
                     />
-                    {overlay.map(|overlay| overlay.run(DiagramOverlayInput { is_b, diagram, window }))}
+                    {overlay.map(|overlay| overlay.run(DiagramOverlayInput { side, diagram, window }))}
                 </svg>
                 {pause_buttons}
                 <div
@@ -175,7 +176,7 @@ fn pause_button(lab: Lab, row: &MessageRow) -> Option<impl IntoView + use<>> {
 }
 
 fn use_diagram(
-    is_b: bool,
+    side: Side,
     timelines: RunTimelines,
     width: Memo<u32>,
     brief: RwSignal<bool>,
@@ -196,7 +197,7 @@ fn use_diagram(
         let layout = layout.get();
         lab.peek(|session| {
             let sources = views::sources(text, session, &timelines);
-            let source = sources.get(usize::from(is_b)).unwrap_or(&sources[0]);
+            let source = sources.get(side.index()).unwrap_or(&sources[0]);
             Arc::new(Diagram::new(
                 text,
                 source,

@@ -2,6 +2,7 @@
 //! `show_idle` is set.
 
 use highwater_core::kafka::ids::MessageId;
+use highwater_diagram::side::Side;
 use highwater_i18n::arg::millis;
 use highwater_i18n::say;
 use highwater_lab::messages;
@@ -21,7 +22,7 @@ pub fn MessageList(state: MessagesState) -> impl IntoView {
     view! {
         <details class="message-list" on:toggle=toggled>
             <summary>
-                {say!(use_text(), MessageList)}{move || state.in_b.get().then_some(" (B)")}
+                {say!(use_text(), MessageList)}{move || (state.side.get() == Side::B).then_some(" (B)")}
             </summary>
             <Show when=move || open.get()><PagedMessageList state /></Show>
         </details>
@@ -35,10 +36,10 @@ fn PagedMessageList(state: MessagesState) -> impl IntoView {
 
     let horizon = lab.select(|session| session.horizon());
     let listed = Memo::new(move |_| {
-        let side = state.active_run_messages();
+        let active = state.active_run_messages();
         let idle = state.show_idle.get();
-        let result = side.result.get();
-        let index = side.index.get();
+        let result = active.result.get();
+        let index = active.index.get();
         let horizon = horizon.get();
         let shown = result
             .run

@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use highwater_core::kafka::ids::{EventId, MessageId};
 use highwater_diagram::messages::idle::MessageIndex;
+use highwater_diagram::side::Side;
 use highwater_lab::messages;
 use highwater_lab::session::{Command, RunResult};
 use leptos::prelude::*;
@@ -24,8 +25,8 @@ pub struct RunMessages {
 pub struct MessagesState {
     lab: Lab,
     sides: [RunMessages; 2],
-    /// Whether the selection and the list belong to run B.
-    pub in_b: RwSignal<bool>,
+    /// The run that the selection and the list belong to.
+    pub side: RwSignal<Side>,
     pub selected: RwSignal<Option<MessageId>>,
     pub show_idle: Memo<bool>,
 }
@@ -33,7 +34,7 @@ pub struct MessagesState {
 impl MessagesState {
     pub fn new() -> Self {
         let lab = use_lab();
-        let run_b = shared_memo(move || lab.result(true));
+        let run_b = shared_memo(move || lab.result(Side::B));
         let sides =
             [("messages-a", lab.run), ("messages-b", run_b)].map(|(id, result)| RunMessages {
                 id,
@@ -41,31 +42,31 @@ impl MessagesState {
                 index: shared_memo(move || Arc::new(MessageIndex::new(&result.get().run))),
             });
 
-        let in_b = RwSignal::new(false);
+        let side = RwSignal::new(Side::A);
         let selected = RwSignal::new(None);
         // Clear the selection when the script or either run changes, because message ids are valid
         // only within one run.
         Effect::new(move || {
             lab.track_content();
-            in_b.set(false);
+            side.set(Side::A);
             selected.set(None);
         });
 
         MessagesState {
             lab,
             sides,
-            in_b,
+            side,
             selected,
             show_idle: lab.select(|session| session.idle),
         }
     }
 
-    pub fn run_messages(self, is_b: bool) -> RunMessages {
-        self.sides[usize::from(is_b)]
+    pub fn run_messages(self, side: Side) -> RunMessages {
+        self.sides[side]
     }
 
     pub fn active_run_messages(self) -> RunMessages {
-        self.run_messages(self.in_b.get())
+        self.run_messages(self.side.get())
     }
 
     /// Selects a message of the active run and moves the playhead to its arrival.

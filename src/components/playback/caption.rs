@@ -1,6 +1,7 @@
 //! The words that describe the playhead.
 
 use highwater_core::sim::Instant;
+use highwater_diagram::side::Side;
 use highwater_diagram::{clock_time, story, with_non_breaking_durations};
 use highwater_i18n::arg::millis;
 use highwater_i18n::because::Narrator;
@@ -58,16 +59,7 @@ fn caption_text(text: &Text, lab: Lab, caption: Caption) -> String {
     let a = lab.run.get();
     let limit = lab.peek(Session::until).unwrap_or(a.end());
     let titles = use_context::<Memo<SceneTitles>>().get().unwrap_or_default();
-    let describe = |is_b| {
-        caption_for_run(
-            text,
-            &lab.result(is_b),
-            caption,
-            usize::from(is_b),
-            limit,
-            &titles,
-        )
-    };
+    let describe = |side| caption_for_run(text, &lab.result(side), caption, side, limit, &titles);
 
     match name_differing_runs(text, lab, describe) {
         Some(words) => words,
@@ -76,34 +68,32 @@ fn caption_text(text: &Text, lab: Lab, caption: Caption) -> String {
     }
 }
 
-/// Describes run A (`false`) and any run B (`true`), and names them only if they differ. Reactive.
+/// Describes run A and any run B, and names them only if they differ. Reactive.
 pub fn name_differing_runs(
     text: &Text,
     lab: Lab,
-    describe: impl Fn(bool) -> Option<String>,
+    describe: impl Fn(Side) -> Option<String>,
 ) -> Option<String> {
-    let in_a = describe(false);
+    let in_a = describe(Side::A);
     if lab.run_b.read().is_none() {
         return in_a;
     }
-    let in_b = describe(true);
+    let in_b = describe(Side::B);
     if in_a == in_b {
         return in_a;
     }
 
-    let named = [("A", in_a), ("B", in_b)]
-        .into_iter()
-        .filter_map(|(run, words)| Some(say!(text, InRun, run, text = words?)));
+    let named = Side::enumerate([in_a, in_b])
+        .filter_map(|(side, words)| Some(say!(text, InRun, run = side.letter(), text = words?)));
     Some(text.sentences(named))
 }
 
-/// The caption of run A (`side` 0) or run B (`side` 1), if it has one. Script steps after `limit`
-/// are left out of the title.
+/// The caption of one run, if it has one. Script steps after `limit` are left out of the title.
 fn caption_for_run(
     text: &Text,
     result: &RunResult,
     caption: Caption,
-    side: usize,
+    side: Side,
     limit: Instant,
     titles: &SceneTitles,
 ) -> Option<String> {
@@ -120,7 +110,7 @@ fn caption_for_run(
             let effect =
                 is_over.then(|| story::describe_consequences(text, run, result.index(), scene));
             let title = titles
-                .get(side == 1, scene.start)
+                .get(side, scene.start)
                 .unwrap_or_else(|| story::scene_title(text, run, result.index(), scene, limit));
             let parts = [title]
                 .into_iter()

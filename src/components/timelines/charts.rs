@@ -8,6 +8,7 @@ mod slider;
 use std::sync::Arc;
 
 use highwater_diagram::charts::{ChartDrawing, ChartSize, Charts, PlotSize};
+use highwater_diagram::side::Side;
 use highwater_diagram::view::{Panel, TimelineOptions};
 use highwater_i18n::{Text, say};
 use highwater_lab::session::{Session, views};
@@ -118,19 +119,19 @@ pub fn ChartsView(
     let size = Memo::new(move |_| size.get());
     let on_unfold = on_expand.unwrap_or_else(|| Callback::new(move |()| is_unfolded.set(true)));
     let pointer = RwSignal::new(None);
-    let shows_b = RwSignal::new(false);
+    let shown_side = RwSignal::new(Side::A);
 
     view! {
-        <Show when=move || run_count.get() == 2><RunChoice shows_b /></Show>
+        <Show when=move || run_count.get() == 2><RunChoice shown=shown_side /></Show>
         <div
             class="timelines-scroll tl-charts"
             class:tl-live=lab.is_live
-            class:tl-shows-b=shows_b
+            class:tl-shows-b=move || shown_side.get() == Side::B
             role="group"
             aria-label=say!(text, TabTimelines)
             node_ref=scroller
         >
-            <For each={move || 0..run_count.get()} key=|side| *side let:side>
+            <For each={move || Side::of_runs(run_count.get())} key=|side| *side let:side>
                 <RunCharts side charts size timelines pointer resized on_unfold />
             </For>
         </div>
@@ -140,10 +141,10 @@ pub fn ChartsView(
     }
 }
 
-/// The charts of run A (`side` 0) or B (1), as a slider that moves the playhead.
+/// The charts of one run, as a slider that moves the playhead.
 #[component]
 pub fn RunCharts(
-    side: usize,
+    side: Side,
     charts: Memo<Arc<Charts>>,
     size: Memo<ChartSize>,
     timelines: RunTimelines,
@@ -208,7 +209,7 @@ pub fn RunCharts(
     }
 }
 
-fn accessible_label(text: &Text, charts: &Charts, side: usize, is_running: bool) -> String {
+fn accessible_label(text: &Text, charts: &Charts, side: Side, is_running: bool) -> String {
     let description = if is_running {
         charts.describe_incidents(side)
     } else {

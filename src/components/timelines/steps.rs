@@ -4,6 +4,7 @@
 
 use std::sync::Arc;
 
+use highwater_diagram::side::Side;
 use highwater_diagram::steps::{StepsHeading, StepsRow, StepsSection};
 use highwater_diagram::view::TimelineOptions;
 use highwater_i18n::arg::millis;
@@ -148,14 +149,14 @@ fn StepsSectionView(table: StepsState, sides: usize) -> impl IntoView {
     });
 
     let height = |rows: usize| format!("{}px", rows * ROW_HEIGHT);
-    let shows_b = RwSignal::new(false);
-    let run_choice = (sides > 1).then(|| view! { <RunChoice shows_b /> });
+    let shown_side = RwSignal::new(Side::A);
+    let run_choice = (sides > 1).then(|| view! { <RunChoice shown=shown_side /> });
 
     view! {
         <div
             class="tl-section"
             class:tl-pair={sides > 1}
-            class:tl-shows-b=shows_b
+            class:tl-shows-b=move || shown_side.get() == Side::B
             role="table"
             aria-label=say!(text, TimelineSteps)
         >

@@ -1,5 +1,6 @@
 //! The full verdict: the four tiles, the whole cause, every fix and the notes.
 
+use highwater_diagram::side::Side;
 use highwater_diagram::with_non_breaking_durations;
 use highwater_i18n::headline;
 use highwater_i18n::warnings::WarningSeverity;
@@ -27,7 +28,7 @@ pub fn FullVerdict(
 
     let present_cause = Memo::new(move |_| {
         let now = lab.present.get()?;
-        let cause = |is_b| Some(Present::new(text, &lab.result(is_b), now).cause());
+        let cause = |side| Some(Present::new(text, &lab.result(side), now).cause());
         name_differing_runs(text, lab, cause).map(|it| with_non_breaking_durations(&it))
     });
     let of_present = move || view! { <p>{present_cause}</p><AnswerLater /> };
@@ -50,13 +51,9 @@ pub fn Findings() -> impl IntoView {
     let lab = use_lab();
     let text = use_text();
 
-    let verdict = move |is_b: bool| {
-        let headline = headline::full_verdict(text, lab.result(is_b).answer());
-        let letter = lab
-            .run_b
-            .read()
-            .is_some()
-            .then_some(if is_b { "B" } else { "A" });
+    let verdict = move |side: Side| {
+        let headline = headline::full_verdict(text, lab.result(side).answer());
+        let letter = lab.run_b.read().is_some().then_some(side.letter());
         view! {
             <p>
                 {letter.map(|letter| view! { <b class="run-letter">{letter}</b>" " })}
@@ -67,7 +64,7 @@ pub fn Findings() -> impl IntoView {
     };
 
     view! {
-        {move || verdict(false)}
-        {move || lab.run_b.read().is_some().then(|| verdict(true))}
+        {move || verdict(Side::A)}
+        {move || lab.run_b.read().is_some().then(|| verdict(Side::B))}
     }
 }

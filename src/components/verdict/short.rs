@@ -1,10 +1,10 @@
 //! The short answer of the lab and of `answer=short`.
 
+use highwater_diagram::side::Side;
 use highwater_diagram::with_non_breaking_durations;
 use highwater_i18n::say;
 use highwater_lab::session::Session;
 use highwater_lab::session::playback::Progress;
-use highwater_lab::session::run_names::LETTERS;
 use highwater_lab::short_answer::ShortAnswer;
 use leptos::prelude::*;
 
@@ -32,15 +32,15 @@ pub fn ShortVerdict(
     let lines = move || {
         let results = results.get();
         let is_pair = results.len() > 1;
-        let line = |((words, severity), letter): ((String, _), &'static str)| {
+        let line = |(side, (words, severity)): (Side, (String, _))| {
             view! {
                 <p class=format!("verdict-result {}", severity_class(severity))>
-                    {is_pair.then(|| view! { <b class="run-letter">{letter}</b>" " })}
+                    {is_pair.then(|| view! { <b class="run-letter">{side.letter()}</b>" " })}
                     <strong>{with_non_breaking_durations(&words)}</strong>
                 </p>
             }
         };
-        results.into_iter().zip(LETTERS).map(line).collect_view()
+        Side::enumerate(results).map(line).collect_view()
     };
     let clients = Memo::new(move |_| with_non_breaking_durations(&answer.read().clients));
 

@@ -1,5 +1,6 @@
 //! The four tiles: data, copies, writes and reads.
 
+use highwater_diagram::side::Side;
 use highwater_diagram::with_non_breaking_durations;
 use highwater_i18n::answer::{Part, PartText, Severity};
 use highwater_i18n::say;
@@ -64,10 +65,10 @@ pub fn TileView(tile: Tile) -> impl IntoView {
     let text = use_text();
     let Tile { words, before_flip } = tile;
 
-    let value = move |words: PartText, letter: Option<&'static str>| {
+    let value = move |words: PartText, side: Option<Side>| {
         view! {
             <dd class=severity_class(words.severity)>
-                {letter.map(|letter| view! { <b class="run-letter">{letter}</b>" " })}
+                {side.map(|side| view! { <b class="run-letter">{side.letter()}</b>" " })}
                 <strong>{with_non_breaking_durations(&words.value)}</strong>" "
                 <small>{with_non_breaking_durations(&words.note)}</small>
             </dd>
@@ -90,8 +91,8 @@ pub fn TileView(tile: Tile) -> impl IntoView {
                 {move || differs().then(|| view! { " "<em>{say!(text, AnswerDiffers)}</em> })}
                 {move || is_shared().then(|| format!(" · {}", say!(text, AnswerSame)))}
             </dt>
-            {move || value(a.get(), b.read().is_some().then_some("A"))}
-            {move || b.get().map(|b| value(b, Some("B")))}
+            {move || value(a.get(), b.read().is_some().then_some(Side::A))}
+            {move || b.get().map(|b| value(b, Some(Side::B)))}
             {move || before_flip.get().map(|words| view! {
                 <dd class="answer-before">{with_non_breaking_durations(&words)}</dd>
             })}

@@ -60,7 +60,7 @@ impl ClusterExtras for Extras {
             return None;
         }
 
-        let result = self.lab.result(board.is_b);
+        let result = self.lab.result(board.side);
         let now = self.lab.playhead.get();
         let assumed = self
             .lab
@@ -126,9 +126,8 @@ fn ExchangeBox(board: Board, row: ExchangeRow, is_asking: bool) -> impl IntoView
     let lab = use_lab();
     let text = use_text();
     let lines = Memo::new(move |_| {
-        let result = lab.result(board.is_b);
-        let side = usize::from(board.is_b);
-        row.lines(text, &result.run, side, lab.playhead.get(), is_asking)
+        let result = lab.result(board.side);
+        row.lines(text, &result.run, board.side, lab.playhead.get(), is_asking)
     });
 
     move || {
@@ -157,7 +156,7 @@ fn WaitingFetches(board: Board, node: Node) -> impl IntoView {
     let lab = use_lab();
     let text = use_text();
     let fetches = board.select(move |snapshot, parts| {
-        let result = lab.result(board.is_b);
+        let result = lab.result(board.side);
         let now = lab.playhead.get();
         let mut fetches = marks::waiting_fetches(&result.run, now, &snapshot.rows(parts));
         fetches.retain(|fetch| Node::Broker(fetch.broker) == node);

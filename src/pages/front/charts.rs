@@ -7,6 +7,7 @@ use std::sync::Arc;
 
 use highwater_core::kafka::ids::Millis;
 use highwater_diagram::charts::{ChartDrawing, Charts};
+use highwater_diagram::side::Side;
 use highwater_i18n::say;
 use highwater_lab::puzzle;
 use highwater_lab::session::RunResult;
@@ -35,7 +36,7 @@ pub fn FrontCharts(run: Signal<Arc<RunResult>>, playhead: Memo<Option<Millis>>) 
             text,
             TimelineDetail,
             a = say!(text, TimelineCharts),
-            b = charts.read().describe(0)
+            b = charts.read().describe(Side::A)
         )
     };
     let drawings =
@@ -57,7 +58,7 @@ fn Drawing(
     let is_drawn = Memo::new(move |_| !cfg!(target_arch = "wasm32") || shown_width.get() > 0);
     let drawing = Memo::new(move |_| {
         if is_drawn.get() {
-            charts.read().svg_within(0, width, height)
+            charts.read().svg_within(Side::A, width, height)
         } else {
             ChartDrawing::default()
         }

@@ -2,6 +2,7 @@
 //! waiting for.
 
 use highwater_core::kafka::ids::EventId;
+use highwater_diagram::side::Side;
 use highwater_i18n::arg::{millis, record_range};
 use highwater_i18n::because::{Narrator, because};
 use highwater_i18n::transcript::{Detail, transcript, verdict_text};
@@ -49,7 +50,7 @@ fn CurrentEvent(current: Memo<Option<EventId>>) -> impl IntoView {
     let in_b = move || {
         let result = lab.run_b.get()?.result.clone();
         let sentence = because(text, &result.run, result.event(current_b.get()?)?).text;
-        Some(say!(text, InRun, run = "B", text = sentence))
+        Some(say!(text, InRun, run = Side::B.letter(), text = sentence))
     };
 
     let explanation = move || {

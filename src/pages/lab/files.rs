@@ -1,6 +1,7 @@
 //! Opens chosen, dropped and pasted content and requested recordings, and saves the script.
 
 use gloo_file::futures::{read_as_bytes, read_as_text};
+use highwater_diagram::side::Side;
 use highwater_i18n::say;
 use highwater_lab::figure::published;
 use highwater_lab::link;
@@ -191,7 +192,7 @@ pub fn SaveScriptButton() -> impl IntoView {
     let text = use_text();
     let is_comparing = lab.select(|session| session.compared().is_some());
 
-    let button = move |side: usize, label: String| {
+    let button = move |side: Side, label: String| {
         let save = move |_| {
             let name = lab.peek(|session| naming::file_name(text, session, side));
             let script = lab.peek(|session| session.script_of_run(side));
@@ -201,10 +202,9 @@ pub fn SaveScriptButton() -> impl IntoView {
     };
     move || {
         if is_comparing.get() {
-            let label = |run| say!(text, SaveRun, run);
-            vec![button(0, label("A")), button(1, label("B"))]
+            Vec::from(Side::BOTH.map(|side| button(side, say!(text, SaveRun, run = side.letter()))))
         } else {
-            vec![button(0, say!(text, SaveScript))]
+            vec![button(Side::A, say!(text, SaveScript))]
         }
     }
 }

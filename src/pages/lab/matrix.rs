@@ -2,6 +2,7 @@
 
 use gloo_timers::callback::Timeout;
 use highwater_core::sim::matrix::Toggles;
+use highwater_diagram::side::Side;
 use highwater_i18n::arg::acks_word;
 use highwater_i18n::{Text, say};
 use highwater_lab::session::comparison::toggles_as_overrides;
@@ -116,8 +117,9 @@ fn MatrixCell(toggles: Toggles) -> impl IntoView {
             .run_b
             .get()
             .is_some_and(|b| Toggles::of(&b.result.run.scenario.settings) == toggles);
-        [(a, "A"), (b, "B")]
-            .map(|(shown, letter)| shown.then(|| view! { " "<b class="run-letter">{letter}</b> }))
+        Side::BOTH.map(|side| {
+            [a, b][side].then(|| view! { " "<b class="run-letter">{side.letter()}</b> })
+        })
     };
 
     let open = move |_| compare(page, toggles_as_overrides(toggles));

@@ -1,5 +1,6 @@
 //! The left column: the scenario's name, the answer, the toggles and the main actions.
 
+use highwater_diagram::side::Side;
 use highwater_i18n::{Key, say};
 use highwater_lab::session::{Command, naming, run_names};
 use leptos::prelude::*;
@@ -36,7 +37,7 @@ pub fn Sidebar() -> impl IntoView {
             <Answer />
             <div class="toggle-rows" class:toggle-rows-pair=comparing>
                 <Toggles names_run=true />
-                <Show when=comparing><Toggles b=true names_run=true /></Show>
+                <Show when=comparing><Toggles side=Side::B names_run=true /></Show>
             </div>
             <div class="lab-actions">
                 <ModalButton modal=Modal::Settings>{say!(text, SettingsMore)}</ModalButton>

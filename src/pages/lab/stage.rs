@@ -1,10 +1,11 @@
 //! The stage: the playhead's sentence above the cluster of each run.
 
 use highwater_core::kafka::message::Node;
+use highwater_diagram::side::Side;
 use highwater_lab::controls::Controls;
 use highwater_lab::session::Session;
 use highwater_lab::session::playback::Caption;
-use highwater_lab::session::run_names::{LETTERS, differing_settings};
+use highwater_lab::session::run_names::differing_settings;
 use leptos::context::Provider;
 use leptos::prelude::*;
 
@@ -38,8 +39,8 @@ pub fn Stage() -> impl IntoView {
             </p>
             <div class="lab-clusters">
                 <Provider value=overrides>
-                    <RunCluster is_b=false />
-                    <Show when=move || page.comparing.get()><RunCluster is_b=true /></Show>
+                    <RunCluster side=Side::A />
+                    <Show when=move || page.comparing.get()><RunCluster side=Side::B /></Show>
                 </Provider>
             </div>
         </div>
@@ -48,15 +49,14 @@ pub fn Stage() -> impl IntoView {
 
 /// One run's cluster, under its name in a comparison.
 #[component]
-fn RunCluster(is_b: bool) -> impl IntoView {
+fn RunCluster(side: Side) -> impl IntoView {
     let lab = use_page().lab;
     let text = use_text();
-    let side = usize::from(is_b);
     let name = move || {
         let settings = lab.with_content(|session| differing_settings(text, session))?;
         Some(view! {
-            <p class="run-key"><span><b class="run-letter">{LETTERS[side]}</b>" "{settings[side].clone()}</span></p>
+            <p class="run-key"><span><b class="run-letter">{side.letter()}</b>" "{settings[side].clone()}</span></p>
         })
     };
-    view! { <div>{name}<ClusterView controls=Controls::All is_stage=true is_b /></div> }
+    view! { <div>{name}<ClusterView controls=Controls::All is_stage=true side /></div> }
 }

@@ -25,6 +25,7 @@ use super::chart::Chart;
 use super::drawing::{ChartDrawing, Plot};
 use super::incidents::LabelledBar;
 use super::{Axes, ChartSize, Charts, Form, PlotSize, RunCharts};
+use crate::side::Side;
 use crate::view::Panel;
 use layout::Height;
 use text::TextKind;
@@ -42,8 +43,8 @@ const WIDTHS: std::ops::RangeInclusive<u32> = 140..=10_000;
 struct ChartWriter<'a> {
     charts: &'a Charts,
     run: &'a RunCharts,
-    /// The index of `run`.
-    side: usize,
+    /// The side of `run`.
+    side: Side,
     width: i32,
     size: ChartSize,
     axes: Axes,
@@ -58,12 +59,12 @@ struct ChartWriter<'a> {
 
 impl Charts {
     /// Draws the charts of run A (`side` 0) or B (1). Compared runs get the same layout and scales.
-    pub fn svg(&self, side: usize, width: u32) -> ChartDrawing {
+    pub fn svg(&self, side: Side, width: u32) -> ChartDrawing {
         self.svg_at_size(side, width, ChartSize::default())
     }
 
     /// Like [`Charts::svg`], at a size that is fitted to a view.
-    pub fn svg_at_size(&self, side: usize, width: u32, size: ChartSize) -> ChartDrawing {
+    pub fn svg_at_size(&self, side: Side, width: u32, size: ChartSize) -> ChartDrawing {
         let Some(mut writer) = ChartWriter::new(self, side, width, size) else {
             return ChartDrawing::default();
         };
@@ -89,7 +90,7 @@ impl Charts {
 
     /// Draws the charts as plots that fill `height`, without anything above them. They are taller
     /// only if they cannot be that low. Only the lab's have a legend, if they are tall enough.
-    pub fn svg_within(&self, side: usize, width: u32, height: u32) -> ChartDrawing {
+    pub fn svg_within(&self, side: Side, width: u32, height: u32) -> ChartDrawing {
         let plots = if self.is_in_lab && height >= LEGEND_FROM_HEIGHT {
             PlotSize::Compact
         } else {
@@ -121,11 +122,11 @@ fn length(range: &Range<i32>) -> i32 {
 }
 
 impl<'a> ChartWriter<'a> {
-    fn new(charts: &'a Charts, side: usize, width: u32, size: ChartSize) -> Option<Self> {
+    fn new(charts: &'a Charts, side: Side, width: u32, size: ChartSize) -> Option<Self> {
         let width = width.clamp(*WIDTHS.start(), *WIDTHS.end());
         Some(ChartWriter {
             charts,
-            run: charts.sides.get(side)?,
+            run: charts.sides.get(side.index())?,
             side,
             width: width as i32,
             size,

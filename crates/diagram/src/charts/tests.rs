@@ -12,6 +12,7 @@ use test_harness::random;
 
 use super::*;
 use crate::part::Parts;
+use crate::side::Side;
 use crate::timeline::Timeline;
 
 const FRONT_PAGE: &str = include_str!("../../../../scenarios/four-toggles-traffic.hw");
@@ -51,13 +52,13 @@ fn drawings(charts: &Charts, width: u32) -> impl Iterator<Item = ChartDrawing> {
     let sizes = std::iter::successors(Some(ChartSize::default()), |size| {
         charts.smaller_size(*size, 1_000)
     });
-    sizes.map(move |size| charts.svg_at_size(0, width, size))
+    sizes.map(move |size| charts.svg_at_size(Side::A, width, size))
 }
 
 /// The drawing that the page ends with in a view of this size.
 fn fitted(charts: &Charts, width: u32, height: u32) -> ChartDrawing {
     let shrink = |mut size| loop {
-        let drawing = charts.svg_at_size(0, width, size);
+        let drawing = charts.svg_at_size(Side::A, width, size);
         match drawing.height.saturating_sub(height) {
             0 => return (size, drawing),
             excess => size = charts.smaller_size(size, excess).expect("a size that fits"),
@@ -144,7 +145,7 @@ fn strips_in_which_nothing_happens_are_the_first_to_go() {
 
 /// The values of a broker's drawn HW lag.
 fn hw_lags(charts: &Charts, broker: usize) -> Vec<u64> {
-    let changes = charts.strips(0)[broker].lags.hw.changes().iter();
+    let changes = charts.strips(Side::A)[broker].lags.hw.changes().iter();
     changes.map(|(_, value)| *value).collect()
 }
 
@@ -156,12 +157,15 @@ fn a_followers_lag_goes_on_while_it_is_down() {
     assert!(hw_lags(&charts, 3).ends_with(&[0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10]));
 
     // The axis ends before the last sends.
-    let at_edge = charts.strips(0)[3]
+    let at_edge = charts.strips(Side::A)[3]
         .lags
         .leo
         .at(charts.range.1.since(Millis(1)));
     assert!((8..10).contains(&at_edge));
-    assert!(draws(&charts.svg(0, 640), &format!("{at_edge} not copied")));
+    assert!(draws(
+        &charts.svg(Side::A, 640),
+        &format!("{at_edge} not copied")
+    ));
 }
 
 #[test]
@@ -176,7 +180,7 @@ fn a_steady_lag_of_one_record_is_level() {
 fn a_follower_is_amber_if_it_holds_the_hw_for_a_second() {
     for (delay, is_named) in [("3s", true), ("200ms", false)] {
         let script = format!("set acks=1\nslow-fetch 3 {delay}\nrepeat 20 after 500ms produce");
-        let drawing = charts(&run(&script)).svg(0, 1_000);
+        let drawing = charts(&run(&script)).svg(Side::A, 1_000);
         assert!(draws(&drawing, "slow"));
         assert_eq!(draws(&drawing, "slowed by broker 3"), is_named);
         assert_eq!(draws(&drawing, "blocks the HW"), is_named);
@@ -193,7 +197,7 @@ fn the_axis_of_lanes_counts_from_their_start() {
     let charts = build(&run(LONG_WAIT), |sources, text| {
         lanes.charts(sources, Millis(16_200), text)
     });
-    let drawing = charts.svg(0, 600);
+    let drawing = charts.svg(Side::A, 600);
     assert!(draws(&drawing, ">0<") && draws(&drawing, ">12 s<") && !draws(&drawing, ">14 s<"));
     let labels = [2_200, 3_200, 16_200].map(|at| charts.time_label(Millis(at)));
     assert_eq!(labels, ["−1\u{a0}s", "0\u{a0}ms", "13\u{a0}s"]);
@@ -257,7 +261,7 @@ fn no_text_touches_another_or_the_playhead() {
 #[test]
 fn the_producers_and_the_consumers_counts_share_a_scale() {
     let script = "set acks=1\ntraffic every 500ms for 40s\nat 6.2s isolate 1\nat 28.2s heal 1";
-    let drawing = charts(&run(script)).svg(0, 900);
+    let drawing = charts(&run(script)).svg(Side::A, 900);
     let values = drawing.texts.iter().filter_map(|text| {
         let element = &drawing.markup[text.bytes.clone()];
         let (_, value) = element

@@ -8,6 +8,7 @@ use super::lags::Lags;
 use super::strips::{Fact, Strip, Times, Tone};
 use super::waits::missing_latency_label;
 use super::{Charts, RunCharts};
+use crate::side::Side;
 use crate::steps::labels::duration;
 use crate::timeline::{NoLatency, SendLatency, Timeline};
 use crate::view::Panel;
@@ -18,17 +19,17 @@ pub fn send_at(timeline: &Timeline, at: Millis) -> Option<&SendLatency> {
 }
 
 impl Charts {
-    /// Describes the values of run A (`side` 0) or B (1) at time `at`: those of the chart that is
+    /// Describes the values of one run at time `at`: those of the chart that is
     /// `pointed` at, or else all. `timeline` is that run's.
     pub fn values_at(
         &self,
-        side: usize,
+        side: Side,
         timeline: &Timeline,
         at: Millis,
         pointed: Option<Panel>,
         text: &Text,
     ) -> String {
-        let Some(run) = self.sides.get(side) else {
+        let Some(run) = self.sides.get(side.index()) else {
             return String::new();
         };
         let at = at.min(run.end);

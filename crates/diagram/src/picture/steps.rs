@@ -11,6 +11,7 @@ use highwater_i18n::{Text, say};
 use super::flow::{LINE_HEIGHT, TextFlow, TextStyle};
 use super::{Figure, draw_legend};
 use crate::marks::{Fill, Line};
+use crate::side::Side;
 use crate::steps::{Label, RunCells, Steps, StepsHeading, StepsRow, StepsSection, Tone};
 use crate::view::Panel;
 
@@ -53,7 +54,7 @@ pub fn draw_steps(text: &Text, steps: &Steps, highlight: Highlight, width: u32) 
 
     let mut tables = Vec::new();
     for section in &steps.sections {
-        let sides: Vec<usize> = (0..section.headings.len()).collect();
+        let sides: Vec<Side> = Side::of_runs(section.headings.len()).collect();
         let total_weight: u32 = section.headings.iter().flat_map(column_weights).sum();
         let widest = section
             .headings
@@ -98,15 +99,14 @@ fn column_weights(heading: &StepsHeading) -> impl Iterator<Item = u32> {
 
 /// The column positions of one run's part of the table.
 struct Columns {
-    /// The run's index in the section: 0 for A, 1 for B.
-    side: usize,
+    side: Side,
     left: u32,
     /// The left edge of each producer, broker or consumer column, then the right edge of the last.
     edges: Vec<u32>,
 }
 
 impl Columns {
-    fn new(heading: &StepsHeading, side: usize, left: u32, width: u32) -> Columns {
+    fn new(heading: &StepsHeading, side: Side, left: u32, width: u32) -> Columns {
         let lanes_weight: u32 = column_weights(heading).sum();
         // Whether the brokers keep their preferred width beside a story column.
         let has_story = width * BROKER_COLUMN_WEIGHT
@@ -157,7 +157,7 @@ struct TableLayout<'a> {
 impl<'a> TableLayout<'a> {
     fn new(
         section: &'a StepsSection,
-        sides: &[usize],
+        sides: &[Side],
         left: u32,
         available: u32,
         highlight: Highlight,

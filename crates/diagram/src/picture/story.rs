@@ -284,7 +284,7 @@ fn draw_row_heading(row: &StoryRow, width: u32) -> Figure {
     };
 
     let mut number = TextFlow::new(width);
-    let label = format!("{}{}", heading.number, heading.run);
+    let label = format!("{}{}", heading.number, heading.letter());
     number.push(row_number_style(heading), &label);
     let indent = TextStyle::STRONG.font.width(&label) + 3 * PADDING;
 

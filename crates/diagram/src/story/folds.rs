@@ -10,6 +10,7 @@ use highwater_summary::scenes::LONG_PAUSE;
 
 use super::{ReplicaCell, Role, Story, StoryRow};
 use crate::picture::TextStyle;
+use crate::side::Side;
 use crate::steps::Tone;
 use crate::steps::labels::duration;
 
@@ -181,10 +182,8 @@ impl Story {
             .rev()
             .map(|above| (above, &self.rows[above]))
             .filter(|(_, above)| {
-                !matches!(
-                    [above.heading.run, row.heading.run],
-                    ["A", "B"] | ["B", "A"]
-                )
+                let sides = above.heading.side.zip(row.heading.side);
+                sides.is_none_or(|(above, own)| above == own)
             })
             .take_while(|(above, _)| is_folded(*above))
             .map(|(_, above)| above.replicas[column].role.as_str())
@@ -194,10 +193,10 @@ impl Story {
     /// The time that passes in run A and in run B, in the rows from `first` up to `end` and in the
     /// scenes omitted around them. Outside a comparison, the two are equal.
     fn folded_times(&self, first: usize, end: usize) -> [Millis; 2] {
-        ["A", "B"].map(|run| {
+        Side::BOTH.map(|side| {
             let rows = self.rows.iter().enumerate().take(end + 1).skip(first);
-            // A row without a run name belongs to both runs.
-            let own = rows.filter(|(_, row)| ["", run].contains(&row.heading.run));
+            // A row without a side belongs to both runs.
+            let own = rows.filter(|(_, row)| row.heading.side.is_none_or(|own| own == side));
             own.fold(Millis(0), |sum, (index, row)| {
                 let elapsed = if index < end { row.elapsed } else { Millis(0) };
                 sum.plus(row.omitted_time).plus(elapsed)
@@ -213,8 +212,22 @@ fn fold_line(text: &Text, n: usize, times: [Millis; 2], list: &str) -> String {
         [None, None] => say!(text, StoryFold, n, list),
         [Some(wait), Some(b)] if wait == b => say!(text, StoryFoldOver, n, wait, list),
         [Some(a), Some(b)] => say!(text, StoryFoldOverInBoth, n, a, b, list),
-        [Some(wait), None] => say!(text, StoryFoldOverInRun, n, wait, run = "A", list),
-        [None, Some(wait)] => say!(text, StoryFoldOverInRun, n, wait, run = "B", list),
+        [Some(wait), None] => say!(
+            text,
+            StoryFoldOverInRun,
+            n,
+            wait,
+            run = Side::A.letter(),
+            list
+        ),
+        [None, Some(wait)] => say!(
+            text,
+            StoryFoldOverInRun,
+            n,
+            wait,
+            run = Side::B.letter(),
+            list
+        ),
     }
 }
 
@@ -228,15 +241,15 @@ mod tests {
     #[test]
     fn the_other_run_of_a_scene_with_a_loss_folds_as_late_as_possible() {
         let rows = [
-            (1, "", Role::AckOfLost),
-            (2, "A", Role::Loss),
-            (2, "B", Role::Context),
-            (3, "A", Role::Context),
-            (3, "B", Role::Context),
+            (1, None, Role::AckOfLost),
+            (2, Some(Side::A), Role::Loss),
+            (2, Some(Side::B), Role::Context),
+            (3, Some(Side::A), Role::Context),
+            (3, Some(Side::B), Role::Context),
         ];
-        let rows = rows.map(|(number, run, role)| {
+        let rows = rows.map(|(number, side, role)| {
             let mut row = StoryRow::default();
-            (row.heading.number, row.heading.run, row.heading.role) = (number, run, role);
+            (row.heading.number, row.heading.side, row.heading.role) = (number, side, role);
             row.into()
         });
         let story = Story {

@@ -17,6 +17,7 @@ use super::{
 use crate::cluster::history;
 use crate::marks::Commits;
 use crate::part::{FigurePart, Parts};
+use crate::side::Side;
 use crate::steps::labels::{duration, with_non_breaking_durations};
 use crate::view::Panel;
 
@@ -59,7 +60,7 @@ impl Story {
             .iter()
             .any(|input| partition::elects_from_elr(&input.source, limit));
 
-        let mut rows_by_run = sources.iter().enumerate().map(|(side, input)| {
+        let mut rows_by_run = Side::enumerate(sources.iter()).map(|(side, input)| {
             let last = input.scenes.all().last();
             let hides_future = until
                 .zip(last)
@@ -70,8 +71,8 @@ impl Story {
                 hides_future,
                 numbers: &numbers[side],
                 compared: sources
-                    .get(1 - side)
-                    .map(|other| (other, &*numbers[1 - side])),
+                    .get(side.other().index())
+                    .map(|other| (other, &*numbers[side.other()])),
             };
             build_rows(input, &brokers, extent, parts, shows_elr, text)
         });
@@ -330,9 +331,9 @@ fn merge_compared_rows(a: Vec<StoryRow>, b: Vec<StoryRow>) -> Vec<StoryRow> {
                 rows.push(in_a);
             }
             (in_a, in_b) => {
-                for (run, row) in [("A", in_a), ("B", in_b)] {
+                for (side, row) in Side::enumerate([in_a, in_b]) {
                     if let Some(mut row) = row {
-                        row.heading.run = run;
+                        row.heading.side = Some(side);
                         rows.push(row);
                     }
                 }

@@ -7,6 +7,7 @@ use test_harness::random;
 
 use super::*;
 use crate::charts::Charts;
+use crate::side::Side;
 use crate::steps::Steps;
 use crate::view::{Source, TimelineOptions};
 use highwater_summary::Analysis;
@@ -225,7 +226,7 @@ fn durations_match_the_events() {
             }
         }
         let (_, charts) = views(&[&run], None);
-        assert!(charts.svg(0, 360).markup.contains("Follower HW lag"));
+        assert!(charts.svg(Side::A, 360).markup.contains("Follower HW lag"));
     }
     assert!(
         checked > test_sample::floor(100),
@@ -352,7 +353,7 @@ fn charts_show_that_acks_1_spares_only_the_producer() {
         None,
     )
     .1;
-    let [all, one] = [0, 1].map(|side| charts.describe(side).replace('\u{a0}', " "));
+    let [all, one] = Side::BOTH.map(|side| charts.describe(side).replace('\u{a0}', " "));
     assert!(all.contains("ISR shrinks to {1, 2}"), "{all}");
     assert!(
         all.contains("Broker 3: holds the HW back for 10.7 s"),
@@ -364,20 +365,23 @@ fn charts_show_that_acks_1_spares_only_the_producer() {
         one.contains("Consumer visibility: waited up to 10.7 s"),
         "{one}"
     );
-    assert_eq!(charts.svg(0, 440).height, charts.svg(1, 440).height);
+    assert_eq!(
+        charts.svg(Side::A, 440).height,
+        charts.svg(Side::B, 440).height
+    );
 }
 
 #[test]
 fn charts_show_a_stop_that_begins_after_the_runs_end() {
     let script =
         "set kafka.version=2.7\nset metadata.latency=30ms\nthen config min.insync.replicas=4";
-    let drawing = views(&[&run(script)], None).1.svg(0, 600);
+    let drawing = views(&[&run(script)], None).1.svg(Side::A, 600);
     assert!(drawing.markup.contains("writes stay stopped"));
 }
 
 #[test]
 fn charts_name_incidents_and_the_records_that_have_no_value() {
-    let summary = views(&[&run(FOUR_TOGGLES)], None).1.describe(0);
+    let summary = views(&[&run(FOUR_TOGGLES)], None).1.describe(Side::A);
     for fact in [
         "Broker 2 shuts down",
         "Broker 1: crashed",
@@ -391,7 +395,7 @@ fn charts_name_incidents_and_the_records_that_have_no_value() {
 
 #[test]
 fn charts_label_each_of_a_few_sends() {
-    let drawing = views(&[&run(FOUR_TOGGLES)], None).1.svg(0, 600);
+    let drawing = views(&[&run(FOUR_TOGGLES)], None).1.svg(Side::A, 600);
     let markup = drawing.markup.replace('\u{a0}', " ");
     for row in [
         "m1: 4 ms<",
@@ -402,13 +406,16 @@ fn charts_label_each_of_a_few_sends() {
         assert!(markup.contains(row), "{row}: {markup}");
     }
     assert_eq!(drawing.plots.len(), 3);
-    let empty = views(&[&run("at 1s check")], None).1.svg(0, 600).markup;
+    let empty = views(&[&run("at 1s check")], None)
+        .1
+        .svg(Side::A, 600)
+        .markup;
     assert!(empty.contains("no record sent") && empty.contains("no follower"));
 }
 
 #[test]
 fn charts_shade_only_outages() {
-    let markup = |script| views(&[&run(script)], None).1.svg(0, 600).markup;
+    let markup = |script| views(&[&run(script)], None).1.svg(Side::A, 600).markup;
     let handover = markup("at 0ms produce\nat 1s stop 1\nat 5s produce");
     assert!(!handover.contains("chart-band"), "{handover}");
     let crash = markup(FOUR_TOGGLES);
@@ -419,7 +426,7 @@ fn charts_shade_only_outages() {
 #[test]
 fn charts_mark_both_leaving_and_rejoining_the_isr() {
     let run = run(include_str!("../../../../scenarios/stalled-follower.hw"));
-    let summary = views(&[&run], None).1.describe(0);
+    let summary = views(&[&run], None).1.describe(Side::A);
     for change in ["ISR shrinks to {1, 2}", "ISR grows to {1, 2, 3}"] {
         assert!(summary.contains(change), "{summary}");
     }
@@ -428,7 +435,10 @@ fn charts_mark_both_leaving_and_rejoining_the_isr() {
 #[test]
 fn charts_show_a_duplicate_and_each_followers_lag() {
     let run = run(include_str!("../../../../scenarios/input-lost-response.hw"));
-    let summary = views(&[&run], None).1.describe(0).replace('\u{a0}', " ");
+    let summary = views(&[&run], None)
+        .1
+        .describe(Side::A)
+        .replace('\u{a0}', " ");
     assert!(summary.contains("appended again"), "{summary}");
     assert!(
         summary.contains("Follower HW lag: Broker 2: HW 1 behind, Broker 3: HW 1 behind"),
@@ -442,7 +452,7 @@ fn chart_values_give_a_reason_in_place_of_a_missing_latency() {
     let (timeline, charts) = (timeline(&run, None), views(&[&run], None).1);
     let values = |at| {
         charts
-            .values_at(0, &timeline, Millis(at), None, &Text::english())
+            .values_at(Side::A, &timeline, Millis(at), None, &Text::english())
             .replace('\u{a0}', " ")
     };
     assert!(
@@ -466,14 +476,17 @@ fn a_replaced_leader_stops_leading() {
 fn charts_account_for_the_whole_time_from_a_shutdown_to_the_restart() {
     let script = include_str!("../../../../scenarios/crash-or-shutdown.hw");
     let charts = views(&[&run(script)], None).1;
-    let words = charts.describe(0).replace('\u{a0}', " ");
+    let words = charts.describe(Side::A).replace('\u{a0}', " ");
     let expected = "Broker 1: shutting down for 2.9 s; Broker 1: down for 2.1 s";
     assert!(words.contains(expected), "{words}");
 }
 
 fn chart_words(script: &str) -> String {
     let run = run(&script.replace(" / ", "\n"));
-    views(&[&run], None).1.describe(0).replace('\u{a0}', " ")
+    views(&[&run], None)
+        .1
+        .describe(Side::A)
+        .replace('\u{a0}', " ")
 }
 
 #[test]
@@ -486,7 +499,7 @@ fn charts_show_a_stop_that_is_no_outage_of_the_partition() {
 #[test]
 fn charts_do_not_reveal_a_stop_that_a_question_hides() {
     let run = run(FOUR_TOGGLES);
-    let words = |until| views(&[&run], until).1.describe(0);
+    let words = |until| views(&[&run], until).1.describe(Side::A);
     assert!(words(None).contains("writes stop"));
     assert!(!words(Some(Instant::end_of(Millis(5_000)))).contains("writes"));
 }

@@ -4,6 +4,7 @@ use highwater_core::kafka::ids::Millis;
 use highwater_core::sim::{Instant, Run};
 use highwater_diagram::cluster::{COLUMNS, ClusterSnapshot, labels};
 use highwater_diagram::part::{FigurePart, Parts};
+use highwater_diagram::side::Side;
 use highwater_diagram::story;
 use highwater_i18n::arg::millis;
 use highwater_i18n::{Text, say};
@@ -84,7 +85,7 @@ pub(super) fn alt_text_sentences(
 fn describe_scene(text: &Text, result: &RunResult, scene: &Scene, titles: &SceneTitles) -> String {
     let index = &result.summary.index;
     let title = titles
-        .get(false, scene.start)
+        .get(Side::A, scene.start)
         .unwrap_or_else(|| story::scene_title(text, &result.run, index, scene, scene.end));
     let effects = story::describe_consequences(text, &result.run, index, scene);
     let sentence = if effects.is_empty() {

@@ -1,12 +1,11 @@
 //! Draws the main content of an exported picture: the run's outcome or question, the cluster view
 //! and the diagram.
-//!
-//! A `side` is a run's index: 0 for run A and 1 for run B.
 
 use highwater_diagram::charts::ChartDrawing;
 use highwater_diagram::cluster;
 use highwater_diagram::part::{FigurePart, Parts};
 use highwater_diagram::picture::{self, Figure, Highlight, TextStyle};
+use highwater_diagram::side::Side;
 use highwater_diagram::view::TimelineView;
 use highwater_i18n::answer::{self, Part};
 use highwater_i18n::arg::millis;
@@ -28,8 +27,6 @@ const GAP: u32 = 12;
 /// The minimum picture width, in pixels, for drawing runs A and B side by side. Otherwise B goes
 /// below A.
 const SIDE_BY_SIDE_WIDTH: u32 = 900;
-/// The index of run A in [`Session::runs`].
-const RUN_A: usize = 0;
 
 /// Draws the diagrams of a picture. Also returns a text description of run A's diagrams.
 pub fn draw(
@@ -115,7 +112,7 @@ impl<'a> Sections<'a> {
         let cause = text.sentences(reason);
 
         let mut blocks = Vec::new();
-        for (side, (words, severity)) in results.into_iter().enumerate() {
+        for (side, (words, severity)) in Side::enumerate(results) {
             let words = match run_names::run_name(text, session, side).as_str() {
                 "" => words,
                 run => format!("{run} · {words}"),
@@ -147,7 +144,7 @@ impl<'a> Sections<'a> {
         let shows_messages = session.shows_messages_in_transit();
 
         let mut drawings = Vec::new();
-        for (side, result) in session.runs().enumerate() {
+        for (side, result) in Side::enumerate(session.runs()) {
             let (drawing, description) = match session.row_context(result, parts) {
                 Some(context) => {
                     let snapshot = result.record_snapshot(playhead, &context);
@@ -165,7 +162,7 @@ impl<'a> Sections<'a> {
             };
             let label = Figure::paragraph(TextStyle::TITLE, &time_label, self.run_width);
             drawings.push(Figure::column(2, [label, drawing]));
-            if side == RUN_A {
+            if side == Side::A {
                 self.descriptions.push(description);
             }
         }
@@ -174,11 +171,11 @@ impl<'a> Sections<'a> {
 
     fn messages(&mut self, parts: Parts) -> Figure {
         let mut drawings = Vec::new();
-        for side in 0..self.session.runs().count() {
+        for side in Side::of_runs(self.session.runs().count()) {
             let (drawing, description) =
                 messages::draw(self.text, self.session, side, parts, self.run_width);
             drawings.push(drawing);
-            if side == RUN_A {
+            if side == Side::A {
                 self.descriptions.push(description);
             }
         }
@@ -234,9 +231,9 @@ impl<'a> Sections<'a> {
 
     fn charts(&mut self, panels: Parts) -> Figure {
         let charts = views::charts(self.text, self.session, panels);
-        self.descriptions.push(charts.describe(RUN_A));
+        self.descriptions.push(charts.describe(Side::A));
 
-        let drawings = (0..self.session.runs().count()).map(|side| {
+        let drawings = Side::of_runs(self.session.runs().count()).map(|side| {
             let ChartDrawing { markup, height, .. } = charts.svg(side, self.run_width);
             Figure {
                 markup,
@@ -249,7 +246,7 @@ impl<'a> Sections<'a> {
 
     /// Lays out one drawing for each run, below the run's name.
     fn arrange_runs(&self, drawings: Vec<Figure>) -> Figure {
-        let runs = drawings.into_iter().enumerate().map(|(side, drawing)| {
+        let runs = Side::enumerate(drawings).map(|(side, drawing)| {
             let name = run_names::run_name(self.text, self.session, side);
             let heading = Figure::paragraph(TextStyle::TITLE, &name, self.run_width);
             Figure::column(2, [heading, drawing])

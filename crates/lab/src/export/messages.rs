@@ -4,6 +4,7 @@ use highwater_diagram::messages::Diagram;
 use highwater_diagram::messages::idle::MessageIndex;
 use highwater_diagram::part::Parts;
 use highwater_diagram::picture::{Figure, TextStyle};
+use highwater_diagram::side::Side;
 use highwater_i18n::{Text, say};
 
 use crate::session::{Session, views};
@@ -12,12 +13,11 @@ use crate::session::{Session, views};
 /// size limit.
 const MAX_ROWS: usize = 200;
 
-/// Draws the messages of run A (`side` 0) or run B (`side` 1). Also returns a text description of
-/// the drawing.
+/// Draws the messages of one run. Also returns a text description of the drawing.
 pub fn draw(
     text: &Text,
     session: &Session,
-    side: usize,
+    side: Side,
     parts: Parts,
     width: u32,
 ) -> (Figure, String) {

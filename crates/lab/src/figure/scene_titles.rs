@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use highwater_core::sim::Instant;
+use highwater_diagram::side::Side;
 use highwater_diagram::story::{Story, StoryRow};
 use highwater_i18n::Text;
 
@@ -12,11 +13,11 @@ use crate::session::{Session, views};
 /// The author's titles, each with the key of its row. A story that is cut short, as by a
 /// question, then still finds them.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct SceneTitles(Vec<((bool, Instant), String)>);
+pub struct SceneTitles(Vec<((Side, Instant), String)>);
 
-/// Whether a row is run B's, and when its scene starts.
-fn key(row: &StoryRow) -> (bool, Instant) {
-    (row.heading.run == "B", row.start)
+/// A row's run, which is A for a row of both, and when its scene starts.
+fn key(row: &StoryRow) -> (Side, Instant) {
+    (row.heading.side.unwrap_or(Side::A), row.start)
 }
 
 impl SceneTitles {
@@ -42,15 +43,15 @@ impl SceneTitles {
     }
 
     /// The title of the scene of run A or B that begins at `start`.
-    pub fn get(&self, is_b: bool, start: Instant) -> Option<String> {
-        let (_, title) = self.0.iter().find(|(key, _)| *key == (is_b, start))?;
+    pub fn get(&self, side: Side, start: Instant) -> Option<String> {
+        let (_, title) = self.0.iter().find(|(key, _)| *key == (side, start))?;
         Some(title.clone())
     }
 
     pub fn apply(&self, mut story: Story) -> Story {
         for row in &mut story.rows {
-            let (is_b, start) = key(row);
-            if let Some(title) = self.get(is_b, start) {
+            let (side, start) = key(row);
+            if let Some(title) = self.get(side, start) {
                 Arc::make_mut(row).heading.title = title;
             }
         }

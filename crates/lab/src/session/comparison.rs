@@ -9,6 +9,7 @@ use highwater_core::sim::Instant;
 use highwater_core::sim::compare::{Difference, Kind, Moment, Subject};
 use highwater_core::sim::matrix::Toggles;
 use highwater_diagram::clock::Clock;
+use highwater_diagram::side::Side;
 use highwater_summary::trial::SettingsChange;
 
 use super::editing::{lines, rewrite};
@@ -199,9 +200,9 @@ impl Session {
         }
     }
 
-    /// The editor's text with the settings of a run. `side` is its index in [`Session::runs`].
-    pub fn script_of_run(&self, side: usize) -> String {
-        match self.compared().filter(|_| side > 0) {
+    /// The editor's text with the settings of a run.
+    pub fn script_of_run(&self, side: Side) -> String {
+        match self.compared().filter(|_| side == Side::B) {
             None => self.text.to_string(),
             Some(b) if self.errors.is_empty() => {
                 rewrite::with_settings(&self.text, &b.result.script)

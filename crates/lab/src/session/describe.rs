@@ -3,6 +3,7 @@
 use highwater_core::kafka::event::EventKind;
 use highwater_core::kafka::ids::{EventId, Millis};
 use highwater_core::kafka::map::Set;
+use highwater_diagram::side::Side;
 use highwater_diagram::timeline::Timeline;
 use highwater_i18n::because::Narrator;
 use highwater_i18n::describe::record_line;
@@ -21,7 +22,8 @@ pub fn explain_events_at(
     at: Millis,
 ) -> Vec<String> {
     let mut sentences = Vec::new();
-    for ((result, timeline), letter) in session.runs().zip(timelines).zip(["A", "B"]) {
+    for (side, (result, timeline)) in Side::enumerate(session.runs().zip(timelines)) {
+        let letter = side.letter();
         let mut ids = Set::new();
         ids.extend(timeline.marks_at(at).iter().filter_map(|mark| mark.event));
         let is_step = |id: &EventId| {

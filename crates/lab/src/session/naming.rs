@@ -5,10 +5,10 @@ use std::cell::RefCell;
 use highwater_core::kafka::release::Release;
 use highwater_core::kafka::settings::Settings;
 use highwater_core::scenario::{Scenario, parse};
+use highwater_diagram::side::Side;
 use highwater_i18n::{Text, say};
 
 use super::library;
-use super::run_names::LETTERS;
 use super::state::{Origin, Session};
 
 /// Finds the built-in scenario with the same title, initial state and steps as the open one. Its
@@ -90,7 +90,7 @@ pub fn name(text: &Text, session: &Session) -> String {
 
 /// The name of the file for [`Session::script_of_run`]. In a comparison, it ends in the run's
 /// letter.
-pub fn file_name(text: &Text, session: &Session, side: usize) -> String {
+pub fn file_name(text: &Text, session: &Session, side: Side) -> String {
     let name = name(text, session);
     let words: Vec<&str> = name
         .split(|c: char| !c.is_alphanumeric())
@@ -102,7 +102,7 @@ pub fn file_name(text: &Text, session: &Session, side: usize) -> String {
         words.join("-")
     };
     match session.compared() {
-        Some(_) => format!("{stem}-{}.hw", LETTERS[side]),
+        Some(_) => format!("{stem}-{}.hw", side.letter()),
         None => format!("{stem}.hw"),
     }
 }

@@ -1,15 +1,13 @@
 //! Names the runs of a comparison by the settings in which they differ.
 
 use highwater_core::kafka::release::Release;
+use highwater_diagram::side::Side;
 use highwater_i18n::prevention::setting_label;
 use highwater_i18n::{Text, say};
 
 use super::run_result::RunResult;
 use super::state::Session;
 use crate::toggle::Toggle;
-
-/// The letters of the runs, in the order of [`Session::runs`].
-pub const LETTERS: [&str; 2] = ["A", "B"];
 
 /// Describes run A and run B by the settings in which they differ, such as "Kafka 0.10" and
 /// "Kafka 0.11". `None` outside a comparison.
@@ -18,9 +16,9 @@ pub fn differing_settings(text: &Text, session: &Session) -> Option<[String; 2]>
     let scripts = [&session.result().script, &compared.result.script];
     let changed = compared.changed_settings(scripts[0]);
 
-    Some([0, 1].map(|side| {
+    Some(Side::BOTH.map(|side| {
         let own = scripts[side].settings();
-        let other = scripts[1 - side].settings();
+        let other = scripts[side.other()].settings();
 
         let mut labels = Vec::new();
         for (name, a, b) in &changed {
@@ -43,13 +41,13 @@ pub fn differing_settings(text: &Text, session: &Session) -> Option<[String; 2]>
     }))
 }
 
-/// Labels run A (`side` 0) or run B (`side` 1) with its letter and its [`differing_settings`], as in
-/// "B: ELR on". Returns an empty string outside a comparison.
-pub fn run_name(text: &Text, session: &Session, side: usize) -> String {
+/// Labels a run with its letter and its [`differing_settings`], as in "B: ELR on". Returns an
+/// empty string outside a comparison.
+pub fn run_name(text: &Text, session: &Session, side: Side) -> String {
     match differing_settings(text, session) {
         None => String::new(),
-        Some(settings) if settings[side].is_empty() => LETTERS[side].to_owned(),
-        Some(settings) => format!("{}: {}", LETTERS[side], settings[side]),
+        Some(settings) if settings[side].is_empty() => side.letter().to_owned(),
+        Some(settings) => format!("{}: {}", side.letter(), settings[side]),
     }
 }
 
@@ -60,7 +58,7 @@ pub fn key_line(text: &Text, session: &Session) -> String {
         None => String::new(),
         Some([a, b]) if a == b => say!(text, ComparisonSameSettings),
         Some(_) => {
-            let [a, b] = [0, 1].map(|side| run_name(text, session, side));
+            let [a, b] = Side::BOTH.map(|side| run_name(text, session, side));
             format!("{a} {}", say!(text, Versus, value = b))
         }
     }

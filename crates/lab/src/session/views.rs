@@ -4,6 +4,7 @@ use highwater_core::sim::Instant;
 use highwater_diagram::charts::Charts;
 use highwater_diagram::messages::Layout;
 use highwater_diagram::part::Parts;
+use highwater_diagram::side::Side;
 use highwater_diagram::steps::Steps;
 use highwater_diagram::story::{Story, StorySource};
 use highwater_diagram::timeline::Timeline;
@@ -42,7 +43,7 @@ pub fn sources<'a>(
     session: &'a Session,
     timelines: &'a [Timeline],
 ) -> Vec<Source<'a>> {
-    let sides = session.runs().zip(timelines).enumerate();
+    let sides = Side::enumerate(session.runs().zip(timelines));
     sides
         .map(|(side, (result, timeline))| Source {
             run: &result.run,

@@ -2,6 +2,7 @@
 //! scripts are disabled.
 
 use highwater_diagram::outcomes::{OutcomeHeading, OutcomeTable};
+use highwater_diagram::side::Side;
 use highwater_i18n::{Locale, Text, answer, say};
 
 use super::hosting::{ARCHIVE_FOLDER_NAME, PICTURE_FOLDER_NAME, is_loopback};
@@ -92,7 +93,7 @@ impl Embed {
             return answers.remove(0);
         }
 
-        let runs = answers.iter().enumerate().map(|(side, lines)| {
+        let runs = Side::enumerate(&answers).map(|(side, lines)| {
             let name = run_names::run_name(text, &run, side);
             format!("{name} · {}", lines.join(" · "))
         });

@@ -3,6 +3,7 @@
 use highwater_core::kafka::settings::Acks;
 use highwater_core::sim::Instant;
 use highwater_diagram::part::{FigurePart, Parts};
+use highwater_diagram::side::Side;
 use highwater_diagram::view::TimelineView;
 use highwater_i18n::arg::millis;
 use highwater_i18n::{Text, say};
@@ -201,7 +202,10 @@ pub(super) fn playhead_at(session: &Session, instant: Instant) -> Playhead {
 /// each Story row of run A.
 pub fn playhead_choices(text: &Text, session: &Session) -> Vec<(Playhead, String)> {
     let story = views::story(text, session);
-    let scenes = story.rows.iter().filter(|row| row.heading.run != "B");
+    let scenes = story
+        .rows
+        .iter()
+        .filter(|row| row.heading.side != Some(Side::B));
     let mut moments: Vec<_> = scenes
         .map(|row| {
             let name = format!("{}. {}", row.heading.number, row.heading.title);

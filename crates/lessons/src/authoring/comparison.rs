@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use highwater_core::scenario::names;
 use highwater_core::sim::compare::compare;
+use highwater_diagram::side::Side;
 use highwater_i18n::{Locale, Text, say};
 use highwater_lab::session::RunResult;
 use highwater_summary::setting_names::VERSION;
@@ -14,7 +15,6 @@ use super::narration;
 use super::numbers::{self, Allowed};
 use super::spec::{self, Translated};
 use crate::content::TraceLine;
-use crate::lanes::RUN_LETTERS;
 use crate::query::anchor;
 
 /// The author's names for the runs.
@@ -77,7 +77,7 @@ pub fn run_labels(
     runs: [&RunResult; 2],
     text: &Text,
 ) -> [String; 2] {
-    [0, 1].map(|side| match titles.get(&show[side]) {
+    Side::BOTH.map(|side| match titles.get(&show[side]) {
         Some(title) if show.iter().all(|name| titles.contains_key(name)) => {
             title.get(text.locale()).get_ref().clone()
         }
@@ -153,11 +153,11 @@ pub fn differences(runs: [&RunResult; 2], selected: Option<u64>, text: &Text) ->
     };
 
     let mut lines = vec![line(say!(text, TraceDiffers, at = first.at()))];
-    for (side, moment) in [&first.a, &first.b].into_iter().enumerate() {
+    for (side, moment) in Side::enumerate([&first.a, &first.b]) {
         if let Some(id) = moment.as_ref().and_then(|moment| moment.event) {
             let event = narration::event(text, runs[side], id);
             lines.push(TraceLine {
-                label: format!("{} · {}", RUN_LETTERS[side], event.label),
+                label: format!("{} · {}", side.letter(), event.label),
                 ..event
             });
         }

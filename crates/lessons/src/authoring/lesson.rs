@@ -5,6 +5,7 @@ use std::path::Path;
 
 use highwater_core::scenario::value::Scenario;
 use highwater_core::scenario::{Script, check, print};
+use highwater_diagram::side::Side;
 use highwater_i18n::Locale;
 use highwater_lab::session::RunResult;
 use highwater_summary::trial::{InvalidSetting, SettingsChange};
@@ -20,7 +21,6 @@ use super::spec::{self, Expression};
 use super::step::Step;
 use super::{experiment, results, setting};
 use crate::experiment::Setup;
-use crate::lanes::RUN_LETTERS;
 use crate::query::Mismatch;
 
 /// A lesson whose claims hold.
@@ -177,12 +177,12 @@ fn annotated_names(step: &Step, kind: AnnotationKind) -> Vec<String> {
         choices.filter(move |choice| kind == AnnotationKind::Label || key.can_be_wrong(choice))
     });
     let choices = choices.map(|choice| choice.pick.to_string());
-    let letters = if step.show.len() == 2 {
-        &RUN_LETTERS[..]
+    let sides = if step.show.len() == 2 {
+        &Side::BOTH[..]
     } else {
         &[]
     };
-    let runs = letters.iter().map(ToString::to_string);
+    let runs = sides.iter().map(|side| side.letter().to_owned());
     let has_playback = step.clip.pause != step.clip.outcome;
     let has_button = step.question.is_some() || has_playback;
     let button = has_button.then(|| annotation::BUTTON.to_owned());

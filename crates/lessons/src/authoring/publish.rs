@@ -2,6 +2,7 @@
 
 use highwater_core::kafka::ids::EventId;
 use highwater_core::scenario::names;
+use highwater_diagram::side::Side;
 use highwater_i18n::{Text, say};
 use highwater_lab::question::Mode;
 use highwater_lab::session::RunResult;
@@ -22,7 +23,6 @@ use crate::content::{
     self, Chapter, Entry, Link, Page, Prediction, QuestionSolution, RecapScope, TraceLine,
 };
 use crate::decision::Decisions;
-use crate::lanes::RUN_LETTERS;
 use crate::query::{Quantity, ReplicaValue};
 
 /// Settings that configure the simulator and are not Kafka configs. [`settings_caption`] omits
@@ -245,8 +245,8 @@ fn step_content(lesson: &Lesson, step: &Step, section: &Section, text: &Text) ->
     let comparison = runs.map(|runs| {
         trace.extend(comparison::differences(runs, step.clip.record, text));
         let labels = comparison::run_labels(&lesson.titles, &step.show, runs, text);
-        [0, 1].map(|side| {
-            let label = annotations.get(AnnotationKind::Label, &RUN_LETTERS[side].to_string());
+        Side::BOTH.map(|side| {
+            let label = annotations.get(AnnotationKind::Label, side.letter());
             label.unwrap_or_else(|| labels[side].clone())
         })
     });
@@ -374,10 +374,9 @@ fn trace_lines(
 ) -> Vec<TraceLine> {
     let lines = events.iter().map(|(run, id)| {
         let line = narration::event(text, &lesson.runs[run], *id);
-        let side = step.show.iter().position(|shown| shown == run);
-        match side {
-            Some(side) if step.show.len() == 2 => TraceLine {
-                label: format!("{} · {}", RUN_LETTERS[side], line.label),
+        match Side::enumerate(&step.show).find(|(_, shown)| *shown == run) {
+            Some((side, _)) if step.show.len() == 2 => TraceLine {
+                label: format!("{} · {}", side.letter(), line.label),
                 ..line
             },
             _ => line,

@@ -1,6 +1,7 @@
 //! The two lines under a comparison. They answer the same question, one for each run.
 
 use highwater_core::sim::{Instant, RecordVerdict};
+use highwater_diagram::side::Side;
 use highwater_diagram::with_non_breaking_durations;
 use highwater_i18n::answer::{Part, format_part};
 use highwater_i18n::{Text, say};
@@ -9,11 +10,10 @@ use highwater_lab::session::RunResult;
 use super::annotation::{AnnotationKind, Annotations};
 use super::diagnostic::Source;
 use crate::clip::LessonClip;
-use crate::lanes::RUN_LETTERS;
 use crate::query::Value;
 
 fn written(annotations: &Annotations) -> [Option<String>; 2] {
-    RUN_LETTERS.map(|letter| annotations.get(AnnotationKind::Result, &letter.to_string()))
+    Side::BOTH.map(|side| annotations.get(AnnotationKind::Result, side.letter()))
 }
 
 /// Checks that a step has a result for both runs or for neither, and that the two differ.

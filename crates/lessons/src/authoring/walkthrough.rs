@@ -2,10 +2,11 @@
 //!
 //! A walkthrough ties each sentence to a *moment*: an instant and a subject to highlight. Moments
 //! must be in order. The *lead-up* is the sentences before the step's question, and the rest tell
-//! the outcome. A *side* is the index of a run among the one or two that the step shows.
+//! the outcome.
 
 use highwater_core::sim::Instant;
 use highwater_diagram::cluster::history;
+use highwater_diagram::side::Side;
 use highwater_lab::session::RunResult;
 use toml::Spanned;
 
@@ -172,10 +173,7 @@ pub fn check_subjects(
         }
 
         let parts = clip.cluster_parts_at(index < walkthrough.lead_up, moment.instant());
-        let mut own = runs
-            .iter()
-            .enumerate()
-            .filter(|(side, _)| moment.is_in(*side));
+        let mut own = Side::enumerate(runs.iter()).filter(|(side, _)| moment.is_in(*side));
         let is_drawn = own.all(|(_, result)| {
             let snapshot = result.cluster_snapshot(moment.instant(), runs.len() > 1);
             moment.is_drawn(&result.run, &snapshot, parts)
@@ -248,7 +246,7 @@ impl StepRuns<'_> {
             Some(at) => source.take(at, self.instant(at))?,
             None => (None, previous),
         };
-        let side = side.unwrap_or(0);
+        let side = side.unwrap_or(Side::A);
         let run = &self.results[side].run;
         let exchange = requests.find(run, at).ok_or_else(|| requests.not_found());
         let request = &run.messages[source.take(&name.from, exchange)?.request];
@@ -272,22 +270,22 @@ impl StepRuns<'_> {
         })
     }
 
-    /// Splits `B: truncated 2` into the index of the run, if one is named, and the rest.
-    pub fn split_run<'t>(&self, text: &'t str) -> Result<(Option<usize>, &'t str), Mismatch> {
+    /// Splits `B: truncated 2` into the side of the run, if one is named, and the rest.
+    pub fn split_run<'t>(&self, text: &'t str) -> Result<(Option<Side>, &'t str), Mismatch> {
         let Some((run, rest)) = text.split_once(':') else {
             return Ok((None, text));
         };
 
         let expected = format!("a run of this step: {}", self.names.join(", "));
-        let side = self.names.iter().position(|shown| shown == run.trim());
+        let side = Side::of_runs(self.names.len()).find(|side| self.names[*side] == run.trim());
         Ok((Some(side.ok_or(Mismatch::new(run, expected))?), rest.trim()))
     }
 
-    /// Reads `truncated 2` or `B: truncated 2`. Returns the index of the run if it is named.
-    fn instant(&self, expression: &Expression) -> Result<(Option<usize>, Instant), Mismatch> {
+    /// Reads `truncated 2` or `B: truncated 2`. Returns the side of the run if it is named.
+    fn instant(&self, expression: &Expression) -> Result<(Option<Side>, Instant), Mismatch> {
         let text = expression.get_ref().as_str();
         let (side, name) = self.split_run(text)?;
-        let instant = anchor::instant(self.results[side.unwrap_or(0)], name)?;
+        let instant = anchor::instant(self.results[side.unwrap_or(Side::A)], name)?;
 
         let ends = self.results.iter().map(|result| result.run.end);
         let end = ends.max().unwrap_or_default();

@@ -7,6 +7,7 @@ use highwater_core::kafka::message::{Body, Node};
 use highwater_core::kafka::rules::Truncation;
 use highwater_core::sim::{Instant, Run};
 use highwater_diagram::cluster::labels::{self, MASKED};
+use highwater_diagram::side::Side;
 use highwater_i18n::{Text, say};
 use highwater_lab::message_fields::{self, describe_payload, or_minus_one};
 use serde::{Deserialize, Serialize};
@@ -38,8 +39,7 @@ pub struct Exchange {
 /// An exchange that replaces the one in the row.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 pub struct LaterExchange {
-    /// The index of its run among those of the step.
-    pub side: usize,
+    pub side: Side,
     /// The last instant at which the row shows the previous exchange.
     pub after: Cue,
     pub exchange: Exchange,
@@ -57,22 +57,22 @@ pub struct ExchangeLine {
 }
 
 impl ExchangeRow {
-    /// The exchange that the row shows at `now` in the step's run number `side`.
-    fn exchange_at(&self, side: usize, now: Instant) -> Option<Exchange> {
+    /// The exchange that the row shows at `now` in the step's run `side`.
+    fn exchange_at(&self, side: Side, now: Instant) -> Option<Exchange> {
         let has_begun = |later: &&LaterExchange| later.side == side && now > later.after.into();
         match self.later.iter().rfind(has_begun) {
             Some(later) => Some(later.exchange),
-            None => *self.runs.get(side)?,
+            None => *self.runs.get(side.index())?,
         }
     }
 
-    /// The request and the response in the step's run number `side`. The request appears when it is
+    /// The request and the response in the step's run `side`. The request appears when it is
     /// sent, and the response when it arrives.
     pub fn lines(
         &self,
         text: &Text,
         run: &Run,
-        side: usize,
+        side: Side,
         now: Instant,
         is_asking: bool,
     ) -> Option<[ExchangeLine; 2]> {

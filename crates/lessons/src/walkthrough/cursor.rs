@@ -135,6 +135,6 @@ impl Cursor {
 
 /// The instant at which the sentence's message is sent, if it is about one.
 fn departure(moment: &Moment, session: &Session) -> Option<Instant> {
-    let result = session.runs().nth(moment.side?)?;
+    let result = session.runs().nth(moment.side?.index())?;
     Some(SubjectMessage::new(&result.run, moment.message()?).departure())
 }

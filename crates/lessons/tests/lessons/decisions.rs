@@ -10,7 +10,6 @@ use highwater_lessons::authoring::Course;
 use highwater_lessons::clip::LessonClip;
 use highwater_lessons::content::Lesson;
 use highwater_lessons::decision::{DecisionLine, Emphasis};
-use highwater_lessons::lanes::RUN_LETTERS;
 
 use super::broken::{LESSON, assert_mistakes_are_reported, repository_with_lesson};
 use super::{PAGES, lessons, root};
@@ -44,7 +43,7 @@ fn listing(lesson: &Lesson) -> Result<String, std::fmt::Error> {
                 None => {}
             }
             if clip.scripts.len() > 1 {
-                write!(out, ", run {}", RUN_LETTERS[place.side])?;
+                write!(out, ", run {}", place.side.letter())?;
             }
             match place.broker {
                 Some(id) => write!(out, ", broker {id} | ")?,

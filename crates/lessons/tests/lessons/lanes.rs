@@ -1,14 +1,15 @@
 //! The lanes under a step's cluster.
 
 use highwater_core::sim::Instant;
+use highwater_diagram::side::Side;
 use highwater_diagram::view::Panel;
 use highwater_i18n::Text;
 use highwater_lessons::content::Step;
 
 use super::{PAGES, lesson, lessons, prose};
 
-/// The labels of the lanes of run A (`side` 0) or B, once the step has played.
-fn finished_labels(step: &Step, side: usize) -> String {
+/// The labels of the lanes of one run, once the step has played.
+fn finished_labels(step: &Step, side: Side) -> String {
     let lanes = step.clip.lanes.as_ref().unwrap();
     let charts = lanes.finished(&step.clip.session(true), &Text::english());
     charts.describe(side).replace('\u{a0}', " ")
@@ -44,13 +45,19 @@ fn the_opening_lesson_names_each_timeline_as_it_arrives_and_sums_up_with_all_thr
 #[test]
 fn a_number_in_the_text_is_the_number_on_the_bar() {
     for (slug, number, side, bar, in_text) in [
-        ("first-ten-minutes", 7, 0, "m2: ", "13 s"),
-        ("first-ten-minutes", 7, 1, "m2: ", "8 ms"),
-        ("first-ten-minutes", 9, 0, "Broker 3: ", "504 ms"),
-        ("first-ten-minutes", 10, 0, "m2: ", "13 s"),
-        ("committed-but-not-yet-visible", 2, 1, "m2: ", "52 ms"),
-        ("committed-but-not-yet-visible", 4, 1, "m1: ", "516 ms"),
-        ("unclean-election", 4, 0, "leader down for ", "9.4 s"),
+        ("first-ten-minutes", 7, Side::A, "m2: ", "13 s"),
+        ("first-ten-minutes", 7, Side::B, "m2: ", "8 ms"),
+        ("first-ten-minutes", 9, Side::A, "Broker 3: ", "504 ms"),
+        ("first-ten-minutes", 10, Side::A, "m2: ", "13 s"),
+        ("committed-but-not-yet-visible", 2, Side::B, "m2: ", "52 ms"),
+        (
+            "committed-but-not-yet-visible",
+            4,
+            Side::B,
+            "m1: ",
+            "516 ms",
+        ),
+        ("unclean-election", 4, Side::A, "leader down for ", "9.4 s"),
     ] {
         let step = &lesson(slug).steps[number - 1];
         let labels = finished_labels(step, side);
@@ -62,7 +69,7 @@ fn a_number_in_the_text_is_the_number_on_the_bar() {
 
 #[test]
 fn a_write_that_fails_keeps_its_bar() {
-    let labels = finished_labels(&lesson("refused-before-or-after").steps[0], 0);
+    let labels = finished_labels(&lesson("refused-before-or-after").steps[0], Side::A);
     assert!(labels.contains("m2: result unknown after 9 s"), "{labels}");
 }
 
@@ -86,16 +93,16 @@ fn the_lanes_of_an_open_question_end_at_it_and_have_no_scale() {
             open.bar_edges().iter().all(|at| *at <= pause.at),
             "{heading}"
         );
-        let [before, after] = [&open, &finished].map(|it| (it.describe(0), it.bar_edges()));
+        let [before, after] = [&open, &finished].map(|it| (it.describe(Side::A), it.bar_edges()));
         assert_ne!(before, after, "{heading}");
         assert!(
-            finished.svg(0, 600).markup.contains("chart-time"),
+            finished.svg(Side::A, 600).markup.contains("chart-time"),
             "{heading}"
         );
         assert!(
             !open
                 .without_scale()
-                .svg(0, 600)
+                .svg(Side::A, 600)
                 .markup
                 .contains("chart-time"),
             "{heading}"

@@ -6,6 +6,7 @@ use highwater_core::kafka::message::Node;
 use highwater_core::sim::{Instant, Run, run};
 use highwater_diagram::cluster::{COLUMNS, ClusterSnapshot, labels};
 use highwater_diagram::part::Parts;
+use highwater_diagram::side::Side;
 use highwater_i18n::Text;
 use highwater_lessons::marks::{
     ExchangeLine, assumed_flush_point, disk_bands, error_name, waiting_fetches,
@@ -170,7 +171,7 @@ fn a_request_stays_with_its_response_and_the_asked_field_is_masked() {
         let lines = row.lines(
             &Text::english(),
             &session.result().run,
-            0,
+            Side::A,
             session.playhead(),
             !answered,
         );
@@ -201,7 +202,7 @@ fn the_request_box_keeps_a_response_until_the_next_sentence() {
     let lines = row.lines(
         &Text::english(),
         &session.result().run,
-        0,
+        Side::A,
         truncation,
         false,
     );
@@ -214,7 +215,7 @@ fn the_request_box_keeps_a_response_until_the_next_sentence() {
 fn a_produce_request_has_a_sequence_number_only_with_idempotence() {
     let clip = &lesson("unknown-outcome").steps[2].clip;
     let (session, row) = (clip.session(true), clip.marks.request.as_ref().unwrap());
-    let sequences = session.runs().enumerate().map(|(side, result)| {
+    let sequences = Side::enumerate(session.runs()).map(|(side, result)| {
         let lines = row.lines(&Text::english(), &result.run, side, result.run.end(), false);
         let [request, _] = lines.unwrap();
         request.content.unwrap().pop().unwrap()
@@ -227,7 +228,7 @@ fn a_produce_request_has_a_sequence_number_only_with_idempotence() {
 fn an_epoch_response_names_its_epoch_only_since_kip_279() {
     let clip = &lesson("leader-epochs").steps[3].clip;
     let (session, row) = (clip.session(true), clip.marks.request.as_ref().unwrap());
-    let names = session.runs().enumerate().map(|(side, result)| {
+    let names = Side::enumerate(session.runs()).map(|(side, result)| {
         let lines = row.lines(&Text::english(), &result.run, side, result.run.end(), false);
         let [_, response] = lines.unwrap();
         response

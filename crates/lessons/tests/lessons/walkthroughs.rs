@@ -6,6 +6,7 @@ use highwater_core::kafka::ids::Millis;
 use highwater_core::sim::Instant;
 use highwater_diagram::cluster::labels;
 use highwater_diagram::part::Mask;
+use highwater_diagram::side::Side;
 use highwater_i18n::Text;
 use highwater_lab::session::{Command, Session};
 use highwater_lessons::authoring::Course;
@@ -27,7 +28,10 @@ fn assert_rests_at(step: &Step, index: usize, cursor: Cursor, session: &Session)
     assert!(!session.playing(), "{place:?}");
     assert_eq!(session.playhead(), moment.instant(), "{place:?}");
     assert_eq!(cursor.marked(walkthrough, session.playhead()), Some(index));
-    let result = session.runs().nth(moment.side.unwrap_or(0)).unwrap();
+    let result = session
+        .runs()
+        .nth(moment.side.map_or(0, Side::index))
+        .unwrap();
     let snapshot = result.cluster_snapshot(session.playhead(), step.comparison.is_some());
     let parts = step
         .clip
@@ -225,7 +229,7 @@ fn a_request_is_labelled_previous_once_the_next_one_has_arrived() {
         let lines = row.lines(
             &Text::english(),
             &session.result().run,
-            0,
+            Side::A,
             moment.instant(),
             false,
         );
@@ -245,7 +249,7 @@ fn a_retry_shows_the_response_that_the_first_request_never_got() {
     let row = clip.marks.request.as_ref().unwrap();
 
     let [_, response] = row
-        .lines(&Text::english(), run, 1, clip.outcome.into(), false)
+        .lines(&Text::english(), run, Side::B, clip.outcome.into(), false)
         .unwrap();
     assert_eq!(
         response.content,

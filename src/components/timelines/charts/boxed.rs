@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use highwater_diagram::charts::Charts;
 use highwater_diagram::part::Parts;
+use highwater_diagram::side::Side;
 use highwater_i18n::say;
 use highwater_lab::session::{Session, views};
 use leptos::html::Div;
@@ -41,7 +42,7 @@ pub fn BoxedCharts(
             role="group"
             aria-label=say!(use_text(), TabTimelines)
         >
-            <For each={move || 0..run_count.get()} key=|side| *side let:side>
+            <For each={move || Side::of_runs(run_count.get())} key=|side| *side let:side>
                 <ChartBox side charts timelines pointer is_in_lab />
             </For>
         </div>
@@ -51,7 +52,7 @@ pub fn BoxedCharts(
 /// One run's charts.
 #[component]
 fn ChartBox(
-    side: usize,
+    side: Side,
     charts: Memo<Arc<Charts>>,
     timelines: RunTimelines,
     /// Shared, so that the charts of both runs mark it.

@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use highwater_core::kafka::ids::Millis;
 use highwater_diagram::charts::{self, ChartDrawing, Charts};
+use highwater_diagram::side::Side;
 use highwater_diagram::view::Panel;
 use highwater_i18n::Text;
 use highwater_lab::session::{Command, Session};
@@ -32,8 +33,7 @@ pub struct Pointer {
 #[derive(Clone, Copy)]
 pub struct ChartInput {
     pub lab: Lab,
-    /// 0 for run A, and 1 for run B.
-    pub side: usize,
+    pub side: Side,
     pub charts: Memo<Arc<Charts>>,
     pub timelines: RunTimelines,
     pub drawing: Memo<ChartDrawing>,
@@ -85,7 +85,7 @@ impl ChartInput {
         }
         let fold = self.charts.read().fold();
         let stops = timelines
-            .get(self.side)
+            .get(self.side.index())
             .into_iter()
             .flat_map(|timeline| &timeline.sends)
             .map(|send| send.at)
@@ -118,7 +118,7 @@ impl ChartInput {
     pub fn values_at(self, Pointer { at, panel }: Pointer, text: &Text) -> String {
         let (charts, timelines) = (self.charts.get(), self.timelines.get());
         let at = charts.present().map_or(at, |now| at.min(now));
-        let timeline = timelines.get(self.side);
+        let timeline = timelines.get(self.side.index());
         let values = timeline.map(|it| charts.values_at(self.side, it, at, panel, text));
         format!("{} · {}", charts.time_label(at), values.unwrap_or_default())
     }
@@ -139,7 +139,7 @@ impl ChartInput {
     pub fn highlight_send_at(self, at: Option<Millis>) {
         let record = at.and_then(|at| {
             let timelines = self.timelines.get_untracked();
-            let send = charts::send_at(timelines.get(self.side)?, at)?;
+            let send = charts::send_at(timelines.get(self.side.index())?, at)?;
             Some(send.records.first)
         });
         if self.lab.hovered.get_untracked() != record {
@@ -151,7 +151,7 @@ impl ChartInput {
     fn highlighted_send_time(self) -> Option<Millis> {
         let record = self.lab.hovered.get().or(self.lab.selected.get())?;
         let timelines = self.timelines.get();
-        let sends = &timelines.get(self.side)?.sends;
+        let sends = &timelines.get(self.side.index())?.sends;
         let send = sends.iter().find(|send| send.records.contains(record))?;
         Some(send.at)
     }

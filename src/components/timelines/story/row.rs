@@ -137,7 +137,7 @@ pub(super) fn SceneRow(state: StoryState, index: usize) -> impl IntoView {
 
 fn scene_title(text: &Text, heading: SceneHeading) -> impl IntoView + use<> {
     view! {
-        <span class="st-number">{heading.number}{heading.run}</span>
+        <span class="st-number">{heading.number}{heading.letter()}</span>
         <span>
             <time>{heading.pause}</time>" "
             <b>{heading.title}</b>" "

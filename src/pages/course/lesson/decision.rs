@@ -31,7 +31,7 @@ impl DecisionMarks {
         let clip = self.clip.read_value();
         let line = clip
             .decisions
-            .shown(board.is_b.into(), sentence, playhead, self.is_asking)?;
+            .shown(board.side, sentence, playhead, self.is_asking)?;
         (line.place.node() == node).then(|| line.clone())
     }
 }
@@ -41,7 +41,7 @@ impl DecisionMarks {
 #[component]
 pub fn DecisionRow(marks: DecisionMarks, board: Board, node: Node) -> impl IntoView {
     let clip = marks.clip.read_value();
-    let lines = clip.decisions.of_node(board.is_b.into(), node);
+    let lines = clip.decisions.of_node(board.side, node);
     let spacers: Vec<_> = lines.cloned().map(spacer_view).collect();
     if spacers.is_empty() {
         return None;

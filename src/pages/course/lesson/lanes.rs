@@ -4,6 +4,7 @@
 use std::sync::Arc;
 
 use highwater_diagram::charts::{ChartSize, PlotSize};
+use highwater_diagram::side::Side;
 use highwater_lessons::lanes::StepLanes;
 use leptos::prelude::*;
 
@@ -57,7 +58,7 @@ pub fn LanesView(
     let is_still = Signal::derive(move || !cfg!(target_arch = "wasm32") || !is_finished.get());
     let count = lab.peek(|session| session.runs().count());
     let static_width = STATIC_WIDTHS[count - 1];
-    let sides = (0..count).map(
+    let sides = Side::of_runs(count).map(
         |side| view! { <RunCharts side charts size timelines pointer is_still static_width /> },
     );
     view! { <div class="lesson-lanes card">{sides.collect_view()}</div> }

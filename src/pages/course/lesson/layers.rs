@@ -2,6 +2,7 @@
 //! tallest, for each card and for the whole, so that nothing moves with the playhead.
 
 use highwater_core::sim::Instant;
+use highwater_diagram::side::Side;
 use highwater_lab::session::{Command, Session};
 use highwater_lessons::clip::View;
 use leptos::context::Provider;
@@ -121,5 +122,5 @@ fn is_about_b(figure: StepFigure) -> bool {
         let deciding = lines.map(|line| line.place.side).min();
         subjects.moment()?.side.or(deciding)
     };
-    side() == Some(1)
+    side() == Some(Side::B)
 }

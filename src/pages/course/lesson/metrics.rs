@@ -1,8 +1,8 @@
 //! Broker and controller metrics at the playhead, for lessons about monitoring.
 
 use highwater_diagram::cluster::labels;
+use highwater_diagram::side::Side;
 use highwater_i18n::say;
-use highwater_lessons::lanes::RUN_LETTERS;
 use highwater_lessons::query::{Quantity, Query, eval};
 use leptos::prelude::*;
 
@@ -16,14 +16,14 @@ pub fn MetricTiles(metrics: Vec<Query>) -> impl IntoView {
     let text = use_text();
     let run_count = lab.peek(|session| session.runs().count());
 
-    let tile = |side: usize, query: &Query| {
+    let tile = |side: Side, query: &Query| {
         let Quantity::Metric(name, owner) = query.quantity().clone() else {
             return None;
         };
         let query = query.clone();
         // Show a dash if the metric has no value, as when its broker is down.
         let value = move || {
-            eval::value(&lab.result(side == 1), lab.playhead.get(), &query)
+            eval::value(&lab.result(side), lab.playhead.get(), &query)
                 .map_or_else(|_| "–".to_owned(), |value| value.localized(text))
         };
         Some(view! {
@@ -31,10 +31,10 @@ pub fn MetricTiles(metrics: Vec<Query>) -> impl IntoView {
         })
     };
 
-    let tiles_of_run = |side: usize| {
+    let tiles_of_run = |side: Side| {
         let label = match run_count {
             1 => say!(text, LessonMetrics),
-            _ => format!("{} · {}", RUN_LETTERS[side], say!(text, LessonMetrics)),
+            _ => format!("{} · {}", side.letter(), say!(text, LessonMetrics)),
         };
         let tiles = metrics.iter().map(|metric| tile(side, metric));
         view! { <ul class="lesson-metrics" aria-label=label>{tiles.collect_view()}</ul> }
@@ -42,7 +42,7 @@ pub fn MetricTiles(metrics: Vec<Query>) -> impl IntoView {
 
     (!metrics.is_empty()).then(|| {
         view! {
-            <div class="lesson-sides">{(0..run_count).map(tiles_of_run).collect_view()}</div>
+            <div class="lesson-sides">{Side::of_runs(run_count).map(tiles_of_run).collect_view()}</div>
         }
     })
 }

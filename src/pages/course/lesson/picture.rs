@@ -1,8 +1,8 @@
 //! The picture of a step's own run: its cluster, lanes, metrics and results.
 
 use highwater_core::sim::Instant;
+use highwater_diagram::side::Side;
 use highwater_lessons::clip::View;
-use highwater_lessons::lanes::RUN_LETTERS;
 use leptos::context::Provider;
 use leptos::html::Div;
 use leptos::prelude::*;
@@ -142,10 +142,10 @@ fn run_result(line: String, is_shown: Signal<bool>) -> ViewFn {
 }
 
 fn lettered(results: [ViewFn; 2]) -> impl IntoView {
-    let line = |(letter, result): (char, ViewFn)| {
-        view! { <p class="cl-run"><b>{letter}</b>{result.run()}</p> }
+    let line = |(side, result): (Side, ViewFn)| {
+        view! { <p class="cl-run"><b>{side.letter()}</b>{result.run()}</p> }
     };
-    let lines = RUN_LETTERS.into_iter().zip(results).map(line);
+    let lines = Side::enumerate(results).map(line);
     view! { <div class="lesson-sides">{lines.collect_view()}</div> }
 }
 

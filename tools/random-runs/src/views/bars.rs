@@ -6,6 +6,7 @@ use highwater_core::kafka::ids::{BrokerId, Millis};
 use highwater_core::sim::RecordVerdict;
 use highwater_diagram::charts::{ChartDrawing, ChartSize, Charts, IncidentKind, Lanes};
 use highwater_diagram::part::Parts;
+use highwater_diagram::side::Side;
 use highwater_diagram::view::TimelineOptions;
 use highwater_i18n::Text;
 use highwater_i18n::impact::duration;
@@ -46,7 +47,7 @@ pub fn check_bars(case: &Case) -> Result<u64, String> {
     let views = ViewInputs::of(run);
     let options = TimelineOptions::default();
     let charts = Charts::new(&[views.source()], &options, &Text::english());
-    let drawing = charts.svg(0, 2_000);
+    let drawing = charts.svg(Side::A, 2_000);
     let bars = read_bars(&drawing.markup);
     let is_drawn_as = matcher(&charts, &drawing);
 
@@ -78,7 +79,7 @@ fn check_downtime_bars(views: &ViewInputs) -> Result<u64, String> {
         range: (0, views.run.end.0),
     };
     let charts = lanes.charts(&[views.source()], views.run.end, &Text::english());
-    let drawing = charts.svg(0, 2_000);
+    let drawing = charts.svg(Side::A, 2_000);
     let bars = read_bars(&drawing.markup);
     let is_drawn_as = matcher(&charts, &drawing);
 

@@ -7,6 +7,7 @@ use highwater_core::kafka::event::{EventKind, Outcome};
 use highwater_core::kafka::ids::{Millis, SendId};
 use highwater_core::sim::{RecordVerdict, Run};
 use highwater_diagram::charts::{Charts, Counts, Label};
+use highwater_diagram::side::Side;
 use highwater_diagram::view::{Panel, TimelineOptions};
 use highwater_i18n::Text;
 use highwater_i18n::impact::duration;
@@ -74,7 +75,7 @@ pub fn check_counts(case: &Case) -> Result<u64, String> {
         if panel == Panel::Visibility {
             fates.extend(initial_fates(&views));
         }
-        let counts = charts.counts(0, panel).ok_or("a chart is missing")?;
+        let counts = charts.counts(Side::A, panel).ok_or("a chart is missing")?;
 
         let sampled = fates.iter().step_by(fates.len().div_ceil(SAMPLES).max(1));
         let times = sampled.flat_map(|it| [Some(it.sent), it.counted, it.failed]);
@@ -83,7 +84,7 @@ pub fn check_counts(case: &Case) -> Result<u64, String> {
             check_level(counts, &fates, panel, at).map_err(differs)?;
             checked += 1;
         }
-        let labels = charts.labels(0, panel);
+        let labels = charts.labels(Side::A, panel);
         let has_traffic = views.run.scenario.has_traffic();
         let outage = views.summary.answer.sole_outage(service_of(panel));
         check_labels(

@@ -12,6 +12,7 @@ use highwater_core::kafka::message::Node;
 use highwater_core::sim::Run;
 use highwater_diagram::charts::Charts;
 use highwater_diagram::marks::Fill;
+use highwater_diagram::side::Side;
 use highwater_diagram::steps::{Label, Steps};
 use highwater_diagram::story::{ReplicaCell, Story, StoryRow};
 use highwater_diagram::timeline::Lane;
@@ -337,16 +338,16 @@ fn chart_labels(views: &ViewInputs, range: Option<(Millis, Millis)>) -> Vec<Stri
         ..TimelineOptions::default()
     };
     let charts = Charts::new(&[views.source()], &options, &Text::english());
-    let markup = charts.svg(0, 1_000).markup;
+    let markup = charts.svg(Side::A, 1_000).markup;
     let elements = markup.split_terminator("</text>");
     let rows = elements.filter(|element| element.contains("chart-row"));
     let texts = rows.filter_map(|element| Some(element.rsplit_once('>')?.1));
 
-    let incidents = charts.describe_incidents(0);
+    let incidents = charts.describe_incidents(Side::A);
     let phrases = incidents.split("; ").filter(|it| it.starts_with("Broker "));
     let outages = Panel::ALL
         .into_iter()
-        .flat_map(|panel| charts.outage_labels(0, panel));
+        .flat_map(|panel| charts.outage_labels(Side::A, panel));
     texts
         .chain(phrases)
         .chain(outages)

@@ -16,6 +16,7 @@ use highwater_diagram::cluster::labels::{role_labels, status_labels};
 use highwater_diagram::cluster::records::RowMark;
 use highwater_diagram::cluster::{ClusterSnapshot, SendState};
 use highwater_diagram::part::Parts;
+use highwater_diagram::side::Side;
 use highwater_diagram::timeline::{NoLatency, Timeline};
 use highwater_diagram::view::{Panel, Source, TimelineOptions};
 use highwater_i18n::Text;
@@ -127,7 +128,7 @@ impl Frame<'_> {
     }
 
     fn counts(&self, panel: Panel) -> Result<&Counts, String> {
-        let counts = self.charts.counts(0, panel);
+        let counts = self.charts.counts(Side::A, panel);
         counts.ok_or_else(|| format!("{panel:?} has no chart"))
     }
 
@@ -148,7 +149,7 @@ impl Frame<'_> {
 
     /// Compares the roles and faults on the strips and the cards with the simulator's `strips`.
     fn check_brokers(&self, strips: &[Changes]) -> Result<(), String> {
-        for (strip, changes) in self.charts.strips(0)[1..].iter().zip(strips) {
+        for (strip, changes) in self.charts.strips(Side::A)[1..].iter().zip(strips) {
             let (Some(id), Some(states)) = (strip.broker, tags_at(changes, self.now.at)) else {
                 continue;
             };
@@ -216,7 +217,7 @@ impl Frame<'_> {
             let delays = &self.result.summary.delays;
             let delay = delays.at(super::counts::service_of(panel), self.now.at);
             let tile = delay.and_then(|delay| delay.as_shown_at(self.now.at));
-            super::counts::check_duration(self.charts.labels(0, panel), tile)?;
+            super::counts::check_duration(self.charts.labels(Side::A, panel), tile)?;
         }
         Ok(())
     }

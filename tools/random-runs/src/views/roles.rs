@@ -7,6 +7,7 @@ use highwater_core::sim::Simulation;
 use highwater_diagram::charts::Charts;
 use highwater_diagram::marks::{Fill, Line};
 use highwater_diagram::messages::RowKind;
+use highwater_diagram::side::Side;
 use highwater_diagram::steps::Steps;
 use highwater_diagram::story::Story;
 use highwater_diagram::timeline::Lane;
@@ -136,7 +137,7 @@ fn check_charts(
         range: Some((Millis(0), Millis(u64::MAX))),
         ..TimelineOptions::default()
     };
-    let charts = Charts::new(&[views.source()], &whole, &Text::english()).describe(0);
+    let charts = Charts::new(&[views.source()], &whole, &Text::english()).describe(Side::A);
 
     for &id in brokers {
         let shown =

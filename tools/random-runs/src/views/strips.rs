@@ -9,6 +9,7 @@ use highwater_core::sim::{Instant, Run};
 use highwater_diagram::charts::{
     BrokerState, Charts, HwState, LagPlace, Segment, State, Strip, Trouble,
 };
+use highwater_diagram::side::Side;
 use highwater_diagram::view::TimelineOptions;
 use highwater_i18n::Text;
 use highwater_summary::{BrokerFault, ElectionKind, LONG_WAIT, NOTICEABLE, ReplicaRole};
@@ -35,7 +36,7 @@ pub fn check_strips(case: &Case) -> Result<u64, String> {
     let views = ViewInputs::of(run);
     let options = TimelineOptions::default();
     let charts = Charts::new(&[views.source()], &options, &Text::english());
-    let strips = charts.strips(0);
+    let strips = charts.strips(Side::A);
     let differs = |why| format!("a strip differs: {why}");
 
     for (strip, changes) in strips[1..].iter().zip(&expected) {

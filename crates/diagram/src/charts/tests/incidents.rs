@@ -3,6 +3,7 @@
 use highwater_core::kafka::ids::BrokerId;
 
 use super::*;
+use crate::side::Side;
 
 const TRAFFIC: &str = "at 0 traffic every 500ms for 40s";
 
@@ -13,7 +14,7 @@ pub(super) fn incident(settings: &str, steps: &str) -> Charts {
 
 /// The labels of a client's chart, as they are drawn if there is room.
 pub(super) fn labels(charts: &Charts, panel: Panel) -> Vec<String> {
-    let labels = charts.chart(0, panel).unwrap().label_texts.iter();
+    let labels = charts.chart(Side::A, panel).unwrap().label_texts.iter();
     labels
         .map(|it| it.wordings[0].replace('\u{a0}', " "))
         .collect()
@@ -21,7 +22,7 @@ pub(super) fn labels(charts: &Charts, panel: Panel) -> Vec<String> {
 
 /// The words of each segment of a strip that lasts a second or more.
 pub(super) fn lane(charts: &Charts, index: usize) -> Vec<String> {
-    let segments = charts.strips(0)[index].segments.iter();
+    let segments = charts.strips(Side::A)[index].segments.iter();
     let lasting = segments.filter(|it| it.to.since(it.from) >= Millis(1_000));
     lasting
         .map(|segment| {
@@ -33,7 +34,7 @@ pub(super) fn lane(charts: &Charts, index: usize) -> Vec<String> {
 
 /// The numbers in a broker's lane.
 pub(super) fn numbers(charts: &Charts, broker: usize) -> Vec<&str> {
-    let labels = charts.strips(0)[broker].lag_labels.iter();
+    let labels = charts.strips(Side::A)[broker].lag_labels.iter();
     labels.map(|label| label.text.as_str()).collect()
 }
 
@@ -58,12 +59,12 @@ fn a_stalled_follower_blocks_the_hw_and_with_acks_1_only_the_consumer_waits() {
     assert_eq!(numbers(&charts, 3), ["31 not copied", "HW 1 behind"]);
     // The burst after the stall is levelled.
     assert_eq!(
-        charts.strips(0)[2].peak_lag(charts.range, charts.range.1),
+        charts.strips(Side::A)[2].peak_lag(charts.range, charts.range.1),
         1
     );
 
     let level = charts
-        .counts(0, Panel::Visibility)
+        .counts(Side::A, Panel::Visibility)
         .unwrap()
         .at(Millis(20_000));
     assert_eq!((level.counted, level.waiting), (12, 28));
@@ -94,7 +95,7 @@ fn a_former_leader_has_no_lag_until_it_fetches_again() {
     words.dedup();
     assert_eq!(words, ["leader", "crashed", "in sync"]);
     assert_eq!(numbers(&charts, 1), ["HW 1 behind"]);
-    assert_eq!(charts.strips(0)[1].following[0].0.0 / 1_000, 30);
+    assert_eq!(charts.strips(Side::A)[1].following[0].0.0 / 1_000, 30);
 }
 
 #[test]
@@ -106,7 +107,10 @@ fn a_follower_that_is_shut_down_falls_behind_and_delays_nobody() {
     );
     assert_eq!(lane(&charts, 3)[1], "shut down");
     assert_eq!(numbers(&charts, 3), ["38 not copied", "HW 1 behind"]);
-    assert!(matches!(charts.labels(0, Panel::Acks), [Label::Prompt(..)]));
+    assert!(matches!(
+        charts.labels(Side::A, Panel::Acks),
+        [Label::Prompt(..)]
+    ));
 }
 
 #[test]
@@ -130,7 +134,7 @@ fn rejected_sends_are_marked_and_never_wait() {
         ]
     );
 
-    let acks = charts.counts(0, Panel::Acks).unwrap();
+    let acks = charts.counts(Side::A, Panel::Acks).unwrap();
     assert_eq!(
         (acks.failures.len(), acks.at(Millis(20_200)).waiting),
         (25, 0)
@@ -179,9 +183,9 @@ fn an_unclean_election_names_the_records_that_its_winner_lacks() {
         "leader: unclean election / lacks 10 acked records"
     );
     // The lag keeps its last value while there is no leader.
-    assert_eq!(front.strips(0)[2].lags.hw.at(Millis(20_000)), 11);
+    assert_eq!(front.strips(Side::A)[2].lags.hw.at(Millis(20_000)), 11);
 
-    let losses = &front.counts(0, Panel::Acks).unwrap().losses;
+    let losses = &front.counts(Side::A, Panel::Acks).unwrap().losses;
     assert_eq!(
         losses.iter().map(|it| it.ranks.clone()).collect::<Vec<_>>(),
         [Some(8..18)]
@@ -192,7 +196,7 @@ fn an_unclean_election_names_the_records_that_its_winner_lacks() {
         lane(&saved, 3).last().unwrap(),
         "leader: elected from the ELR"
     );
-    assert!(!draws(&saved.svg(0, 930), "chart-lost"));
+    assert!(!draws(&saved.svg(Side::A, 930), "chart-lost"));
 }
 
 #[test]
@@ -223,7 +227,7 @@ fn a_stale_leaders_losses_are_one_shape_and_its_successor_lacks_only_the_first()
     assert_eq!(numbers(&charts, 2)[0], "19 not copied");
 
     for panel in [Panel::Acks, Panel::Visibility] {
-        let losses = &charts.counts(0, panel).unwrap().losses;
+        let losses = &charts.counts(Side::A, panel).unwrap().losses;
         let shapes: Vec<_> = losses
             .iter()
             .map(|it| (it.records, it.until.0 / 1_000))
@@ -237,7 +241,7 @@ fn a_producer_sends_to_a_stale_leader_only_until_its_last_send_ends() {
     let periods = |script: &str| -> Vec<(u64, u64)> {
         let charts = charts(&run(&script.replace(" / ", "\n")));
         let sending = HwState::ProducerAtStaleLeader(BrokerId(1));
-        let segments = charts.strips(0)[0].segments.iter();
+        let segments = charts.strips(Side::A)[0].segments.iter();
         segments
             .filter(|it| has_state(it, &sending) && it.to.since(it.from) >= Millis(1_000))
             .map(|it| (it.from.0 / 1_000, it.to.0 / 1_000))
@@ -263,7 +267,7 @@ fn a_stale_leader_blocks_the_hw_of_its_successor() {
     let steps = "at 5s hold-metadata 1 / at 6.2s reassign 2,1,3 / at 7.2s elect preferred \
         / at 8.2s cut producer 1";
     let charts = incident("", steps);
-    let [hw, stale, ..] = charts.strips(0) else {
+    let [hw, stale, ..] = charts.strips(Side::A) else {
         panic!("the strips are missing");
     };
     let waiting = HwState::WaitsFor([BrokerId(1)].into_iter().collect());
@@ -296,7 +300,7 @@ fn a_lasting_outage_is_not_labelled_with_an_earlier_shorter_wait() {
 #[test]
 fn an_election_in_the_last_moment_of_a_run_is_named_for_screen_readers() {
     let run = run(include_str!("../../../../../scenarios/four-toggles.hw"));
-    let description = charts(&run).describe(0);
+    let description = charts(&run).describe(Side::A);
     assert!(description.contains("leader: unclean election, lacks 1 acked record"));
 }
 
@@ -305,19 +309,22 @@ fn with_acks_0_the_producers_line_counts_sends() {
     let charts = incident("acks=0", "at 50s check");
     assert_eq!(
         charts
-            .counts(0, Panel::Acks)
+            .counts(Side::A, Panel::Acks)
             .unwrap()
             .at(Millis(50_000))
             .counted,
         80
     );
     assert_eq!(labels(&charts, Panel::Acks), [""; 0]);
-    assert!(draws(&charts.svg(0, 900), "records sent so far (acks=0)"));
+    assert!(draws(
+        &charts.svg(Side::A, 900),
+        "records sent so far (acks=0)"
+    ));
 }
 
 #[test]
 fn only_an_outage_through_which_the_line_rises_is_shaded() {
-    let is_shaded = |steps| draws(&incident("", steps).svg(0, 900), "chart-band");
+    let is_shaded = |steps| draws(&incident("", steps).svg(Side::A, 900), "chart-band");
     assert!(is_shaded("at 10s cut consumer 1 / at 25s heal-all"));
     assert!(!is_shaded("at 10s kill 1"));
     assert!(!is_shaded("at 10s pause-fetch 2 / at 25s resume-fetch 2"));
@@ -383,7 +390,7 @@ fn the_number_of_elements_and_points_does_not_grow_with_the_records() {
         let script = format!(
             "set client=java acks=1\ntraffic every {interval} for 20s\nat 3s pause-fetch 2\nat 6s kill 1"
         );
-        charts(&run(&script)).svg(0, 700).markup
+        charts(&run(&script)).svg(Side::A, 700).markup
     };
     let [few, many] = ["100ms", "20ms"].map(markup);
     assert!(many.matches('<').count() <= few.matches('<').count() + 4);
@@ -401,10 +408,10 @@ fn a_start_sections_waiting_records_are_named_by_their_offsets() {
     let bars = charts(&run(script));
     assert_eq!(lane(&bars, 0)[0], "waits for broker 3 / 3 in sync");
     assert_eq!(numbers(&bars, 3)[0], "400 not copied");
-    assert!(draws(&bars.svg(0, 700), "offsets 1100–1199: 45 s"));
+    assert!(draws(&bars.svg(Side::A, 700), "offsets 1100–1199: 45 s"));
 
     let counted = charts(&run(&format!("{script}\nat 50s traffic every 1s for 20s")));
-    let counts = counted.counts(0, Panel::Visibility).unwrap();
+    let counts = counted.counts(Side::A, Panel::Visibility).unwrap();
     let levels = [30_000, 46_000].map(|at| counts.at(Millis(at)));
     assert_eq!(
         levels.map(|it| (it.waiting, it.counted)),
@@ -420,7 +427,7 @@ fn a_start_sections_waiting_records_are_named_by_their_offsets() {
 fn a_shaded_outage_has_no_second_duration() {
     let charts = incident("", "at 10s cut consumer 1 / at 25s heal-all");
     assert!(matches!(
-        charts.labels(0, Panel::Visibility),
+        charts.labels(Side::A, Panel::Visibility),
         [Label::Delay(_)]
     ));
     assert_eq!(labels(&charts, Panel::Visibility).len(), 1);

@@ -6,6 +6,7 @@ use highwater_summary::scenes::Scenes;
 
 use super::live::lag_line_points;
 use super::*;
+use crate::side::Side;
 
 const FOUR_TOGGLES: &str = include_str!("../../../../../scenarios/four-toggles.hw");
 const STALL_THEN_CRASH: &str =
@@ -62,7 +63,7 @@ fn a_long_gap_takes_a_third_of_the_axis_and_the_rest_is_to_scale() {
     assert!((five_ms(Millis(0)) - five_ms(to)).abs() < 1e-9);
     assert!(five_ms(to) > 0.03);
 
-    let drawing = lab.svg_within(0, 1_318, 165);
+    let drawing = lab.svg_within(Side::A, 1_318, 165);
     assert!(draws(&drawing, "10.1 s later") && draws(&drawing, "chart-break"));
 }
 
@@ -105,7 +106,7 @@ fn the_charts_fill_the_panel_and_are_legible_in_every_language() {
         ] {
             let lab = in_lab(scripts, &text);
             for (width, height) in PANELS {
-                let drawing = lab.svg_within(scripts.len() - 1, width, height);
+                let drawing = lab.svg_within(Side::BOTH[scripts.len() - 1], width, height);
                 let context = format!("{:?}, {width}×{height}: {scripts:?}", text.locale());
                 assert_no_overlap(&drawing, &context);
                 assert!(
@@ -124,7 +125,8 @@ fn the_charts_fill_the_panel_and_are_legible_in_every_language() {
 
 #[test]
 fn a_few_sends_have_a_bar_each_if_there_is_room() {
-    let draw = |script, height| in_lab(&[script], &Text::english()).svg_within(0, 1_318, height);
+    let draw =
+        |script, height| in_lab(&[script], &Text::english()).svg_within(Side::A, 1_318, height);
     let few = draw(FOUR_TOGGLES, 165);
     assert!(draws(&few, "m2: 4 ms, then lost") && draws(&few, "writes stop for 10.1 s"));
 
@@ -138,7 +140,7 @@ fn a_count_is_below_the_state_and_clear_of_the_line_or_else_dropped() {
     let lab = in_lab(&[STALL_THEN_CRASH], &Text::english());
     let mut counted = Vec::new();
     for height in (110..=330).step_by(5) {
-        let drawing = lab.svg_within(0, 1_318, height);
+        let drawing = lab.svg_within(Side::A, 1_318, height);
         let mut texts = drawing.texts.iter();
         let has = |it: &drawing::TextBox, word| drawing.markup[it.bytes.clone()].contains(word);
         let state = texts.clone().find(|it| has(it, ">stalled")).unwrap();
@@ -167,7 +169,7 @@ fn only_a_broker_that_is_down_is_grey() {
         ("isolate 3", false),
     ] {
         let script = format!("traffic every 1s for 60s\nat 2s {step}");
-        let drawing = charts(&run(&script)).svg(0, 1_000);
+        let drawing = charts(&run(&script)).svg(Side::A, 1_000);
         assert_eq!(draws(&drawing, "chart-down"), is_grey, "{step}");
         assert_eq!(draws(&drawing, "chart-apart"), !is_grey, "{step}");
     }

@@ -5,6 +5,7 @@ use highwater_core::kafka::ids::BrokerId;
 use super::incidents::{incident, lane, numbers};
 use super::layout::{toggle_combinations, traffic};
 use super::*;
+use crate::side::Side;
 
 /// The left edge of the first text that ends in `word`.
 fn place_of(drawing: &ChartDrawing, word: &str) -> Option<i32> {
@@ -18,7 +19,7 @@ fn on_the_front_page_a_leader_lacks_the_acked_records_that_it_had_not_copied() {
     let mut compared = 0;
     for toggles in toggle_combinations() {
         let charts = charts(&traffic(&toggles));
-        for strip in charts.strips(0) {
+        for strip in charts.strips(Side::A) {
             let lack = strip.segments.iter().find_map(|it| match it.state {
                 State::Broker(state) => state.lack.filter(|lack| lack.are_all_acked),
                 State::Hw(..) => None,
@@ -31,7 +32,7 @@ fn on_the_front_page_a_leader_lacks_the_acked_records_that_it_had_not_copied() {
                 "{toggles}"
             );
             assert_eq!(label.records, lack.records, "{toggles}");
-            assert!(draws(&charts.svg(0, 1_100), &label.text), "{toggles}");
+            assert!(draws(&charts.svg(Side::A, 1_100), &label.text), "{toggles}");
             compared += 1;
         }
     }
@@ -55,7 +56,7 @@ fn a_lag_that_is_too_brief_to_be_drawn_does_not_set_the_scale() {
 #[test]
 fn a_stalled_followers_backlog_stays_until_its_election() {
     let charts = incident("acks=1", "at 5.2s pause-fetch 2 / at 11.2s kill 1");
-    let lags = &charts.strips(0)[2].lags;
+    let lags = &charts.strips(Side::A)[2].lags;
     assert_eq!(
         [lags.hw.at(Millis(18_000)), lags.leo.at(Millis(18_000))],
         [0, 11]
@@ -71,7 +72,7 @@ fn a_stalled_followers_backlog_stays_until_its_election() {
 fn a_fault_is_named_where_it_begins() {
     let charts = incident("acks=1", "at 4301ms pause-fetch 2 / at 7301ms kill 1");
     for (width, height) in [(340, 200), (676, 134), (700, 300), (1_100, 300)] {
-        let drawing = charts.svg_within(0, width, height);
+        let drawing = charts.svg_within(Side::A, width, height);
         let start = drawing.plots[1].x_of(charts.fraction(Millis(4_301)));
         let word = place_of(&drawing, "stalled").expect("the fault's word");
         assert!((0..=6).contains(&(word - start)), "{width} px");
@@ -91,9 +92,9 @@ fn a_hw_that_rises_in_steps_is_slowed() {
         "set client=java\nat 0 slow-fetch 2,3 800ms\nat 0 traffic every 500ms for 20s\nat 5100ms kill 1",
     ));
     let both = [BrokerId(2), BrokerId(3)].into_iter().collect();
-    let segment = charts.strips(0)[0].segment_at(Millis(4_000)).unwrap();
+    let segment = charts.strips(Side::A)[0].segment_at(Millis(4_000)).unwrap();
     assert_eq!(segment.state, State::Hw(HwState::SlowedBy(both), Some(3)));
-    assert!(draws(&charts.svg(0, 1_600), "slowed by B2, B3"));
+    assert!(draws(&charts.svg(Side::A, 1_600), "slowed by B2, B3"));
 
     let steps = "at 2s slow-fetch 3 3s / at 15s pause-fetch 3 / at 30s resume-fetch 3";
     let then_stalled = lane(&incident("acks=1", steps), 0);
@@ -109,7 +110,7 @@ fn the_hw_lane_counts_a_shrinking_isr() {
         "../../../../i18n/tests/posts/isr-3-2-1.hw"
     )));
     for width in [360, 700, 1_100] {
-        let drawing = charts.svg(0, width);
+        let drawing = charts.svg(Side::A, width);
         let places = ["3 in sync", "2 in sync"].map(|word| place_of(&drawing, word));
         assert!(places[0].is_some() && places[0] < places[1], "{width} px");
         assert!(draws(&drawing, ">1 in sync"), "{width} px");
@@ -129,7 +130,7 @@ fn a_backlog_beyond_the_axis_is_labelled_with_its_value_at_the_edge() {
 
 #[test]
 fn a_low_lane_keeps_the_lack_the_fault_and_the_backlog() {
-    let drawing = charts(&run(FRONT_PAGE)).svg_within(0, 1_400, 100);
+    let drawing = charts(&run(FRONT_PAGE)).svg_within(Side::A, 1_400, 100);
     assert!(drawing.plots[1].y.len() < 4 * 20);
     for word in ["lacks 10 acked records", "shut down", "10 not copied"] {
         assert!(draws(&drawing, word), "{word}");
@@ -149,7 +150,7 @@ fn an_incident_without_a_duration_is_a_triangle_at_its_time() {
         lanes.charts(sources, Millis(20_000), text)
     });
 
-    let drawing = charts.svg(0, 800);
+    let drawing = charts.svg(Side::A, 800);
     let (at, _) = charts.sides[0].incidents[0].intervals[0];
     let x = drawing.plots[0].x_of(charts.fraction(at));
     let triangle = format!(r#"chart-instant" d="M{x} 20h-5l5 5l5-5z""#);

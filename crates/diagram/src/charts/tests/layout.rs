@@ -4,6 +4,7 @@ use highwater_i18n::every_language;
 
 use super::*;
 use crate::part::FigurePart;
+use crate::side::Side;
 
 /// The width and height that Charts has on phones, in a comparison, on a laptop and on a desktop.
 const VIEWS: [(u32, u32); 6] = [
@@ -46,7 +47,7 @@ fn assert_readable(toggles: &str) {
             let context = format!("{toggles}, {:?}, {width}×{height}", text.locale());
             for drawing in [
                 fitted(&charts, width, height),
-                charts.svg_within(0, width, height),
+                charts.svg_within(Side::A, width, height),
             ] {
                 assert_no_overlap(&drawing, &context);
 
@@ -88,7 +89,7 @@ fn stacked_plots_fill_the_height_of_their_view() {
 #[test]
 fn one_run_stands_side_by_side_from_640_px() {
     let charts = charts(&run(FRONT_PAGE));
-    let [narrow, wide] = [639, 640].map(|width| charts.svg(0, width).plots);
+    let [narrow, wide] = [639, 640].map(|width| charts.svg(Side::A, width).plots);
     assert!(narrow.iter().all(|plot| plot.x == narrow[0].x));
     assert!(wide.iter().all(|plot| plot.y == wide[0].y));
 
@@ -105,11 +106,14 @@ fn a_figure_without_the_lag_chart_has_the_strips_above_it() {
     let charts = build(&run(FRONT_PAGE), |sources, text| {
         Charts::new(sources, &options, text)
     });
-    let drawing = charts.svg(0, 900);
+    let drawing = charts.svg(Side::A, 900);
     assert!(draws(&drawing, "lacks 10 acked records") && !draws(&drawing, "not copied"));
     assert!(drawing.plots[0].y.start > 80 && drawing.plots[0].x == drawing.plots[1].x);
 
-    assert!(!draws(&charts.svg_within(0, 900, 200), "chart-segment"));
+    assert!(!draws(
+        &charts.svg_within(Side::A, 900, 200),
+        "chart-segment"
+    ));
 }
 
 #[test]
@@ -118,7 +122,7 @@ fn each_of_one_to_six_replicas_has_a_lane_of_16_px() {
         let script = format!("set rf={replicas} min.isr=1\ntraffic every 1s for 20s\nat 5s kill 1");
         let charts = charts(&run(&script));
         for (width, height) in [(340, 170), (676, 100), (900, 500)] {
-            let drawing = charts.svg_within(0, width, height);
+            let drawing = charts.svg_within(Side::A, width, height);
             assert_no_overlap(&drawing, &format!("{replicas} replicas at {width} px"));
             assert!(drawing.plots[1].y.len() >= 17 * (replicas + 1));
         }
@@ -127,7 +131,7 @@ fn each_of_one_to_six_replicas_has_a_lane_of_16_px() {
 
 #[test]
 fn a_fault_that_spans_several_segments_is_named_once() {
-    let markup = charts(&traffic("elr=on")).svg(0, 1_400).markup;
+    let markup = charts(&traffic("elr=on")).svg(Side::A, 1_400).markup;
     assert_eq!(markup.matches(">crashed<").count(), 1);
 }
 
@@ -137,7 +141,7 @@ fn a_stalled_follower_is_never_called_in_sync() {
         "set replicas=1,2\nat 0 pause-fetch 2\nat 0 traffic every 1s for 60s\nat 12s kill 2",
     ));
     for width in (340..1_400).step_by(40) {
-        let drawing = stalled.svg(0, width);
+        let drawing = stalled.svg(Side::A, width);
         assert!(
             draws(&drawing, "stalled") && !draws(&drawing, ">in sync<"),
             "{width}"
@@ -148,7 +152,7 @@ fn a_stalled_follower_is_never_called_in_sync() {
 #[test]
 fn the_legend_explains_only_the_terms_in_use() {
     let drawn = |run: Run| {
-        let drawing = charts(&run).svg(0, 930);
+        let drawing = charts(&run).svg(Side::A, 930);
         ["ISR: in-sync replicas", "ELR: eligible leader replicas"].map(|it| draws(&drawing, it))
     };
     assert_eq!(drawn(run(FRONT_PAGE)), [false, false]);

@@ -5,6 +5,7 @@ use proptest::prelude::*;
 use proptest::sample::select;
 
 use super::*;
+use crate::side::Side;
 
 const END: Millis = Millis(40_000);
 
@@ -100,12 +101,12 @@ proptest! {
             Finished::of(&script)
         });
 
-        prop_assert_eq!(frame(&[&a], now).describe(0), frame(&[&b], now).describe(0));
+        prop_assert_eq!(frame(&[&a], now).describe(Side::A), frame(&[&b], now).describe(Side::A));
         prop_assert!(frame(&[&a, &b], now) == frame(&[&b, &a], now));
         let frames = [&a, &b].map(|it| (frame(&[it], now), it.at(now)));
         for at in (0..END.0).step_by(500) {
             let [a, b] = frames.each_ref().map(|(charts, timeline)| {
-                charts.values_at(0, timeline, Millis(at), None, &Text::english())
+                charts.values_at(Side::A, timeline, Millis(at), None, &Text::english())
             });
             prop_assert_eq!(a, b);
         }
@@ -118,7 +119,7 @@ fn a_frame_has_exactly_the_acks_and_losses_up_to_its_time() {
     let records = &finished.analysis.verdict.records;
     for ms in (0..END.0).step_by(250) {
         let charts = frame(&[&finished], ms);
-        let counts = charts.counts(0, Panel::Acks).unwrap();
+        let counts = charts.counts(Side::A, Panel::Acks).unwrap();
         let drawn_lost: u64 = counts.losses.iter().map(|it| it.records).sum();
 
         let acks = records.iter().filter_map(|record| record.acknowledged);
@@ -130,7 +131,7 @@ fn a_frame_has_exactly_the_acks_and_losses_up_to_its_time() {
             [acked as u64, lost as u64],
             "{ms} ms"
         );
-        assert_eq!(charts.describe(0).contains("lacks"), lost > 0);
+        assert_eq!(charts.describe(Side::A).contains("lacks"), lost > 0);
     }
 }
 
@@ -151,7 +152,7 @@ fn a_follower_does_not_hold_the_hw_during_a_failover() {
 #[test]
 fn the_backlog_grows_and_gets_a_label_after_a_second() {
     let finished = Finished::of(FRONT_PAGE);
-    let first_label = |ms| frame(&[&finished], ms).labels(0, Panel::Acks)[0];
+    let first_label = |ms| frame(&[&finished], ms).labels(Side::A, Panel::Acks)[0];
     assert!(matches!(first_label(10_000), Label::Prompt(..)));
     assert!(matches!(first_label(10_400), Label::Delay(_)));
     assert_eq!(
@@ -166,7 +167,7 @@ fn pointing_at_a_chart_gives_its_exact_values() {
     let values = |panel| {
         let charts = charts(&finished.run);
         charts.values_at(
-            0,
+            Side::A,
             &finished.timeline,
             Millis(12_000),
             Some(panel),
@@ -203,7 +204,7 @@ fn the_layout_is_the_same_in_every_frame() {
 fn labels_do_not_move_from_frame_to_frame() {
     let finished = Finished::of(FRONT_PAGE);
     let places = |ms| -> Vec<_> {
-        let drawing = frame(&[&finished], ms).svg(0, 900);
+        let drawing = frame(&[&finished], ms).svg(Side::A, 900);
         // The number of a growing backlog stays at its end.
         let texts = drawing.texts.iter();
         texts
@@ -234,14 +235,14 @@ fn a_later_election_does_not_move_the_start_of_an_outage() {
 fn charts_in_a_box_fill_it_and_keep_their_layout() {
     let finished = Finished::of(FRONT_PAGE);
     for (width, height) in [(340, 200), (340, 360), (520, 114), (676, 134), (676, 300)] {
-        let first = frame(&[&finished], 0).svg_within(0, width, height);
+        let first = frame(&[&finished], 0).svg_within(Side::A, width, height);
         assert!(
             (height - 3..=height).contains(&first.height),
             "{width}×{height}"
         );
 
         for ms in (0..END.0).step_by(2_900) {
-            let drawing = frame(&[&finished], ms).svg_within(0, width, height);
+            let drawing = frame(&[&finished], ms).svg_within(Side::A, width, height);
             assert_no_overlap(&drawing, &format!("{ms} ms, {width}×{height}"));
             assert_eq!(drawing.plots, first.plots);
         }
@@ -281,7 +282,7 @@ fn a_frame_gives_the_current_or_last_duration() {
     let seconds = |ms| {
         let charts = frame(&[&finished], ms);
         charts
-            .labels(0, Panel::Acks)
+            .labels(Side::A, Panel::Acks)
             .iter()
             .find_map(|label| match label {
                 Label::Delay(delay) => Some((delay.length().0 + 500) / 1_000),
@@ -296,7 +297,7 @@ fn a_frame_gives_the_current_or_last_duration() {
 
 #[test]
 fn what_a_leader_lacks_is_named_soon_after_its_election() {
-    let drawing = frame(&[&Finished::of(FRONT_PAGE)], 24_200).svg(0, 900);
+    let drawing = frame(&[&Finished::of(FRONT_PAGE)], 24_200).svg(Side::A, 900);
     assert!(draws(&drawing, "lacks 10 acked records"));
 }
 
@@ -327,7 +328,7 @@ fn the_hw_lags_line_stays_clear_of_the_number_not_copied() {
     for ms in (9_000..30_000).step_by(1_000) {
         let charts = frame(&[&front], ms);
         for height in [200, 220, 240, 300] {
-            let drawing = charts.svg_within(0, 1_360, height);
+            let drawing = charts.svg_within(Side::A, 1_360, height);
             let points = lag_line_points(&drawing);
             assert!(!points.is_empty());
 
@@ -352,7 +353,7 @@ fn the_number_not_copied_includes_a_record_that_was_just_appended() {
     // Broker 2 stops with 8 records, and a record is sent every 500 ms.
     let front = Finished::of(FRONT_PAGE);
     for (ms, missed) in [(6_950, 5), (7_010, 6), (7_090, 6), (7_400, 6)] {
-        let drawing = frame(&[&front], ms).svg(0, 1_360);
+        let drawing = frame(&[&front], ms).svg(Side::A, 1_360);
         assert!(draws(&drawing, &format!("{missed} not copied")), "{ms} ms");
     }
 }

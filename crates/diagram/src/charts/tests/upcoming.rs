@@ -3,6 +3,7 @@
 use highwater_core::sim::Instant;
 
 use super::*;
+use crate::side::Side;
 
 const TRAFFIC: &str = "set client=java\ntraffic every 2s for 40s\n";
 
@@ -52,7 +53,7 @@ fn a_step_is_marked_on_its_strip_until_it_fires() {
         let charts = frame(ms, &text);
         assert_eq!(marks(&charts), all[fired..], "{ms} ms");
 
-        let drawing = charts.svg(0, 1_400);
+        let drawing = charts.svg(Side::A, 1_400);
         for (index, (_, _, label)) in all.iter().enumerate() {
             assert_eq!(shows(&drawing, label), index >= fired, "{label} at {ms} ms");
         }
@@ -68,7 +69,7 @@ fn a_frame_shows_the_step_and_not_its_outcome() {
         for step in &mut charts.sides[0].upcoming {
             step.strip = 0;
         }
-        charts.svg(0, 900)
+        charts.svg(Side::A, 900)
     };
     assert_eq!(
         drawing("at 6s kill 1\nat 9s kill 2"),
@@ -79,7 +80,7 @@ fn a_frame_shows_the_step_and_not_its_outcome() {
 #[test]
 fn close_steps_share_a_label_and_a_last_one_has_it_on_its_left() {
     let frame = frames("at 6s kill 1\nat 7s start 1\nat 40s stop 2")(0, &Text::english());
-    let drawing = frame.svg(0, 336);
+    let drawing = frame.svg(Side::A, 336);
     assert!(shows(&drawing, "crash · restart") && shows(&drawing, "shut down"));
 }
 

@@ -277,7 +277,7 @@ fn a_small_widget_keeps_the_truncation_that_did_the_harm() {
         let order = story.rows_by_ascending_importance().into_iter().rev();
         let headings = order.take(count).map(|row| &story.rows[row].heading);
         headings
-            .map(|it| format!("{}{}", it.number, it.run))
+            .map(|it| format!("{}{}", it.number, it.letter()))
             .collect()
     };
     assert_eq!(kept(&[&post("truncate-to-hw")], 3), ["4", "3", "2"]);

@@ -2,6 +2,7 @@
 
 use highwater_core::kafka::ids::Millis;
 use highwater_diagram::part::Parts;
+use highwater_diagram::side::Side;
 use highwater_diagram::view::{Panel, TimelineView};
 use highwater_i18n::Text;
 use highwater_i18n::answer::format_part;
@@ -29,7 +30,7 @@ fn the_values_of_an_acked_record_say_what_it_still_waits_for() {
         let session = open(&format!("set acks={acks} min.isr=3\nkill 3\nproduce\n"));
         let timeline = &views::timelines_until(&session, Some(super::at(1_000)))[0];
         let charts = views::charts(&text, &session, Parts::ALL);
-        let values = charts.values_at(0, timeline, Millis(1_000), Some(Panel::Acks), &text);
+        let values = charts.values_at(Side::A, timeline, Millis(1_000), Some(Panel::Acks), &text);
         values.replace('\u{a0}', " ")
     };
     assert!(values("1").starts_with("m1: ack 2 ms, still not readable ·"));
@@ -40,7 +41,7 @@ fn the_values_of_an_acked_record_say_what_it_still_waits_for() {
 fn a_chart_without_traffic_gives_the_outage_of_its_tile() {
     let text = Text::english();
     let session = Session::from_link("?scenario=crash-or-shutdown&v=1");
-    let charts = views::charts(&text, &session, Parts::ALL).describe(0);
+    let charts = views::charts(&text, &session, Parts::ALL).describe(Side::A);
     for (part, panel) in [
         (Part::Writes, Panel::Acks),
         (Part::Reads, Panel::Visibility),

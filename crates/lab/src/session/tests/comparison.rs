@@ -2,6 +2,7 @@
 
 use highwater_core::kafka::settings::Acks;
 use highwater_core::sim::compare::{Kind, Subject};
+use highwater_diagram::side::Side;
 use highwater_i18n::{Key, Text};
 use highwater_summary::trial::SettingsChange;
 
@@ -231,8 +232,12 @@ fn the_saved_script_of_each_run_reproduces_it() {
         "?script=produce~.kill_leader&b.replicas=2,1,3&v=1",
     ] {
         let session = Session::from_link(link);
-        assert_ne!(session.script_of_run(0), session.script_of_run(1), "{link}");
-        for (side, result) in session.runs().enumerate() {
+        assert_ne!(
+            session.script_of_run(Side::A),
+            session.script_of_run(Side::B),
+            "{link}"
+        );
+        for (side, result) in Side::enumerate(session.runs()) {
             let saved = Session::of_script(&session.script_of_run(side));
             assert_eq!(saved.scenario().settings, *result.script.settings());
             assert!(saved.result().run.events == result.run.events, "{link}");
@@ -244,18 +249,18 @@ fn the_saved_script_of_each_run_reproduces_it() {
 fn run_b_is_saved_under_its_own_name_with_the_comments_and_the_errors() {
     let mut session = Session::of_script("title Mine\nset acks=1 # why\nproduce\n");
     let name = |session: &Session, side| naming::file_name(&Text::english(), session, side);
-    assert_eq!(name(&session, 0), "Mine.hw");
+    assert_eq!(name(&session, Side::A), "Mine.hw");
 
     session.apply(with("acks", "0"));
     assert_eq!(
-        [name(&session, 0), name(&session, 1)],
+        [name(&session, Side::A), name(&session, Side::B)],
         ["Mine-A.hw", "Mine-B.hw"]
     );
     assert_eq!(
-        session.script_of_run(1),
+        session.script_of_run(Side::B),
         "title Mine\nset acks=0 # why\nproduce\n"
     );
 
     session.apply(Command::EditText("set acks=1\nkil 1\n".to_owned()));
-    assert_eq!(session.script_of_run(1), "set acks=0\nkil 1\n");
+    assert_eq!(session.script_of_run(Side::B), "set acks=0\nkil 1\n");
 }

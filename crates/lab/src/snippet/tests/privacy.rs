@@ -1,5 +1,7 @@
 //! A figure holds the run that it shows, and nothing else of the editor's text.
 
+use highwater_diagram::side::Side;
+
 use super::*;
 use crate::export::metadata;
 use crate::figure::TableEntry;
@@ -77,7 +79,7 @@ fn a_titles_comment_stays_in_the_editor_and_out_of_the_name() {
         assert_eq!(**session.text(), script);
 
         assert_eq!(naming::name(&text, &session), name);
-        assert!(!naming::file_name(&text, &session, 0).contains("4711"));
+        assert!(!naming::file_name(&text, &session, Side::A).contains("4711"));
         assert!(!session.for_publishing().link(None).contains("4711"));
     }
 }

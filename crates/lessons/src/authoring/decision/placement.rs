@@ -4,6 +4,7 @@ use highwater_core::kafka::event::Event;
 use highwater_core::kafka::ids::EventId;
 use highwater_core::sim::{Instant, Run};
 use highwater_diagram::cluster::history;
+use highwater_diagram::side::Side;
 use highwater_i18n::Text;
 use highwater_lab::session::RunResult;
 use toml::Spanned;
@@ -44,7 +45,7 @@ struct Entry<'a> {
     /// The index of its walkthrough sentence. `None` for the key of the step or of its answer.
     sentence: Option<usize>,
     /// The run that the sentence is about, if it is about only one.
-    side: Option<usize>,
+    side: Option<Side>,
     stage: Stage,
 }
 
@@ -140,10 +141,9 @@ impl Entry<'_> {
         let mut placed: Vec<PlacedDecision> = Vec::new();
         for written in self.names.get_ref().as_slice() {
             let (named_side, name) = runs.split_run(written)?;
-            let sides = match named_side.or(self.side) {
-                Some(side) => side..side + 1,
-                None => 0..runs.results.len(),
-            };
+            let only = named_side.or(self.side);
+            let sides = Side::of_runs(runs.results.len())
+                .filter(|side| only.is_none_or(|only| only == *side));
 
             for side in sides {
                 if placed.iter().any(|other| other.place.side == side) {
@@ -159,12 +159,12 @@ impl Entry<'_> {
         Ok(placed)
     }
 
-    /// Finds the event `name` in the step's run number `side`. Fails unless it has a line, its node
+    /// Finds the event `name` in the step's run `side`. Fails unless it has a line, its node
     /// is drawn, and the line reveals nothing that the question hides.
     fn place(
         &self,
         name: &str,
-        side: usize,
+        side: Side,
         clip: &LessonClip,
         runs: &StepRuns<'_>,
     ) -> Result<PlacedDecision, Mismatch> {

@@ -5,7 +5,6 @@
 
 use highwater_i18n::say;
 use highwater_lessons::clip::LessonClip;
-use highwater_lessons::lanes::RUN_LETTERS;
 use leptos::prelude::*;
 
 use super::WalkthroughPlayer;
@@ -135,7 +134,7 @@ fn decision_texts(clip: &LessonClip, index: usize) -> Vec<String> {
         .of_sentence(index)
         .map(|line| {
             if clip.scripts.len() > 1 {
-                format!("{}: {}", RUN_LETTERS[line.place.side], line.text())
+                format!("{}: {}", line.place.side.letter(), line.text())
             } else {
                 line.text()
             }

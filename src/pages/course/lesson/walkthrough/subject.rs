@@ -49,8 +49,7 @@ impl SubjectMarks {
 
     /// Like [`SubjectMarks::moment`], if the subject is in the run of `board`.
     pub fn moment_on(self, board: Board) -> Option<Moment> {
-        self.moment()
-            .filter(|moment| moment.is_in(board.is_b.into()))
+        self.moment().filter(|moment| moment.is_in(board.side))
     }
 }
 
@@ -73,7 +72,7 @@ pub fn SubjectMessages(marks: SubjectMarks, board: Board) -> impl IntoView {
         .moments
         .into_iter()
         .enumerate();
-    let own = moments.filter(|(_, moment)| moment.is_in(board.is_b.into()));
+    let own = moments.filter(|(_, moment)| moment.is_in(board.side));
     let messages = own.filter_map(|(sentence, moment)| {
         let message = moment.message()?;
         Some(view! { <SentenceMessage marks board sentence message /> })
@@ -91,9 +90,9 @@ fn SentenceMessage(
 ) -> impl IntoView {
     let lab = use_lab();
     let text = use_text();
-    let result = untrack(|| lab.result(board.is_b));
+    let result = untrack(|| lab.result(board.side));
     let name = board.select(move |_, parts| {
-        SubjectMessage::new(&lab.result(board.is_b).run, message).label(text, parts)
+        SubjectMessage::new(&lab.result(board.side).run, message).label(text, parts)
     });
 
     let message = SubjectMessage::new(&result.run, message);
