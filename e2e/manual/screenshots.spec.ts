@@ -53,8 +53,8 @@ picture("front-page", 890, async (page) => {
 
 picture("elr-on", 820, async (page) => {
   await open(page);
-  await toggle(page, "Eligible leaders (ELR)", "on").check();
   await storyLink(page).click();
+  await toggle(page, "ELR", "on").check();
   await playhead(page).press("End");
   await expect(verdict(page)).toContainText("Nothing lost");
   return page;

@@ -112,7 +112,7 @@ test("the keyboard flips the toggles, and the answer and the stage give each res
   await storyLink(page).press("Enter");
   await expect(story(page)).toBeVisible();
   await expect(toggle(page, "ELR", "on")).toBeChecked();
-  await expect(verdict(page)).toContainText("nothing lost");
+  await expect(verdict(page)).toContainText("Writes: stopped for 10.1");
   await expect(playhead(page)).toHaveValue("0");
 });
 

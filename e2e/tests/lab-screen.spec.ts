@@ -88,7 +88,8 @@ for (const [place, path, name] of [
     await open(page, path);
     await toggle(page, name, "on").check();
     await expect(verdict(page).getByText(ELR_REPLY)).toBeInViewport(WHOLE);
-    await button(verdict(page), "Undo").click();
+    // A comparison's reply is about run B rather than an edit, so only the tab bar has Undo.
+    await button(name === "ELR" ? verdict(page) : page, "Undo").click();
     await expect(toggle(page, name, "off")).toBeChecked();
     await expect(verdict(page)).not.toContainText("With ELR on");
   });
