@@ -148,6 +148,8 @@ pub(super) struct Results {
     pub harms: [u64; 6],
     pub is_loss_undecided: bool,
     pub writes: Interruption,
+    /// True in live play if failed sends take the tile's one note from a delay that has ended.
+    pub hides_writes: bool,
     pub failed: u64,
     pub reads: Interruption,
     /// `None` in live play, whose tiles do not say.
@@ -160,12 +162,14 @@ pub(super) struct Results {
 /// The results that differ, the most serious first.
 pub(super) fn differences(before: &Results, after: &Results) -> Vec<Effect> {
     let mut effects = harms(before.harms, after.harms);
-    effects.extend([
-        Effect::Service {
+    if !(before.hides_writes && after.hides_writes) {
+        effects.push(Effect::Service {
             service: Service::Writes,
             before: before.writes,
             after: after.writes,
-        },
+        });
+    }
+    effects.extend([
         Effect::FailedSends {
             before: before.failed,
             after: after.failed,

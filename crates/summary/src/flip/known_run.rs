@@ -37,6 +37,7 @@ impl<'a> KnownRun<'a> {
             is_loss_undecided: answer.data == Data::NothingLostYet
                 || answer.has_endangered_records(),
             writes: final_interruption(answer, Service::Writes),
+            hides_writes: false,
             failed: answer.failed,
             reads: final_interruption(answer, Service::Reads),
             ends_with_leader: Some(run.summary.index.last().partition.leader.is_some()),
@@ -65,12 +66,15 @@ impl<'a> KnownRun<'a> {
         harms[Harm::Lost as usize] = losses.count_before(next_event);
         harms[Harm::MarkerLost as usize] = losses.marker_before(next_event).is_some().into();
         harms[Harm::Duplicated as usize] = duplicated.count() as u64;
+        let writes = present_interruption(run, history, Service::Writes, now);
+        let (failed, _) = history.failed_records(now);
 
         let results = Results {
             harms,
             is_loss_undecided: false,
-            writes: present_interruption(run, history, Service::Writes, now),
-            failed: history.failed_records(now).0,
+            writes,
+            hides_writes: writes.is_over() && failed > 0,
+            failed,
             reads: present_interruption(run, history, Service::Reads, now),
             ends_with_leader: None,
             expects_acks: run.script.settings().acks != Acks::None,

@@ -121,27 +121,25 @@ fn is_interrupted(side: &Side<'_>, service: Service, claim: Interruption) -> boo
         })
 }
 
-/// The records whose send has ended in an error.
+/// The records whose every finished send has ended in an error.
 pub(super) fn failed_records(side: &Side<'_>) -> u64 {
-    let mut failed = BTreeSet::new();
+    let (mut failed, mut succeeded) = (BTreeSet::new(), BTreeSet::new());
+    let records_of = |send| side.history.sends[&send].0.clone();
     for event in side.events() {
         match event.kind {
             EventKind::ProduceAnswered {
                 send,
                 outcome: Outcome::Ok(_) | Outcome::NoAnswerExpected,
                 ..
-            } => failed.remove(&send),
+            } => succeeded.extend(records_of(send)),
             EventKind::ProduceAnswered {
                 send, retry: false, ..
             }
-            | EventKind::DeliveryTimedOut { send } => failed.insert(send),
-            _ => continue,
-        };
+            | EventKind::DeliveryTimedOut { send } => failed.extend(records_of(send)),
+            _ => {}
+        }
     }
-    let records = failed
-        .iter()
-        .flat_map(|it| side.history.sends[it].0.clone());
-    records.collect::<BTreeSet<u64>>().len() as u64
+    failed.difference(&succeeded).count() as u64
 }
 
 fn fewest_copies(side: &Side<'_>) -> Option<usize> {
