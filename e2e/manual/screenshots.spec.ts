@@ -1,7 +1,7 @@
 // The manual's pictures. Each test follows the manual's instructions, and saves the picture that its title names.
 import { readFileSync } from "node:fs";
 import type { Locator, Page } from "@playwright/test";
-import { button, editor, frontAnswer, LAB, playhead, scrollToPanel, showDetails, showTab, startNew, storyLink, toggle, verdict } from "../helpers/lab";
+import { button, editor, frontAnswer, LAB, playhead, scrollToPanel, showDetails, showTab, storyLink, toggle, verdict } from "../helpers/lab";
 import { expect, open, ready, test } from "../helpers/page";
 import { openBuilder, snippetOf } from "../helpers/share";
 import { continueButton, sentence } from "../helpers/walkthrough";
@@ -10,7 +10,6 @@ const SLOW = { timeout: 90_000 };
 
 const readDocs = (path: string) => readFileSync(new URL(`../../docs/${path}`, import.meta.url), "utf8");
 const group = (page: Page, name: string) => page.getByRole("group", { name, exact: true });
-const playbackEnds = (page: Page) => expect(button(group(page, "Playback"), "Play")).toBeVisible(SLOW);
 
 function outputFolder(): string {
   const folder = process.env.HIGHWATER_SCREENSHOTS;
@@ -70,18 +69,8 @@ picture("lesson", 640, async (page) => {
 });
 
 picture("lab", 800, async (page) => {
-  const reaches = (seconds: number) =>
-    expect.poll(async () => Number.parseFloat(await page.locator(".player-clock").innerText()), SLOW).toBeGreaterThan(seconds);
-  await open(page, LAB);
-  await startNew(page);
-  await page.getByRole("switch", { name: "Keep sending" }).click();
-  await reaches(4);
-  await button(group(page, "Broker 1"), "Crash").click();
-  await reaches(18);
-  await button(group(page, "Broker 1"), "Restart").click();
-  await reaches(25);
-  await page.getByRole("switch", { name: "Keep sending" }).click();
-  await playbackEnds(page);
+  await open(page, "?script=set_client=java_acks=1~0_traffic_every_500ms_for_60s~3s_pause-fetch_2~7s_kill_1&at=22000&live=on&v=1");
+  await expect(verdict(page)).toContainText("7 records lost");
   return page;
 });
 
@@ -99,8 +88,7 @@ picture("cluster", 680, async (page) => {
 });
 
 picture("record-rows", 640, async (page) => {
-  await page.setViewportSize({ width: 720, height: 640 });
-  await open(page, "embed.html?script=set_client=java_acks=1~0_traffic_every_500ms_for_25s~3.2s_pause-fetch_2~10.2s_kill_1&show=cluster&hide=controller,messages&at=end&v=1");
+  await open(page, "?script=set_client=java_acks=1~0_traffic_every_500ms_for_25s~3.2s_pause-fetch_2~10.2s_kill_1&view=charts&at=end&v=1");
   return group(page, "Cluster");
 });
 
