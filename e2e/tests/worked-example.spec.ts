@@ -33,7 +33,7 @@ test("a short answer follows a flip, which also brings the generated titles back
   await fits(page);
   const inside = widget(page);
   await expect(inside.getByRole("rowheader").first()).toContainText("My first row");
-  await expect(verdict(inside).getByRole("term")).toHaveCount(0);
+  await expect(inside.getByRole("term")).toHaveCount(0);
   const [before, reserved] = [await verdict(inside).innerText(), await height(page)];
 
   const flipped = (await toggle(inside, "unclean", "on").isChecked()) ? "off" : "on";
@@ -43,7 +43,7 @@ test("a short answer follows a flip, which also brings the generated titles back
   expect(await height(page)).toBe(reserved);
 
   await inside.getByRole("button", { name: "Full verdict" }).click();
-  await expect(verdict(inside).getByRole("term")).toHaveCount(4);
+  await expect(inside.getByRole("term")).toHaveCount(4);
 });
 
 test("a short answer is unknown for a script with errors", async ({ page, site }) => {
