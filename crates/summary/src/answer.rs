@@ -182,7 +182,7 @@ fn failed_writes(facts: Facts<'_>) -> impl Iterator<Item = &Write> {
         .impact
         .writes
         .iter()
-        .filter(|write| matches!(write.delivery, Delivery::Failed(_) | Delivery::TimedOut))
+        .filter(|write| write.delivery.is_failure())
 }
 
 fn record_count(write: &Write) -> u64 {

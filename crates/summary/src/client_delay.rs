@@ -103,13 +103,18 @@ impl Answer {
         ClientDelay::worst(self.durations(service).iter().copied())
     }
 
+    /// The outages and waits that the tile of `service` is about.
+    pub(crate) fn shown_availability(&self, service: Service) -> Availability {
+        match service {
+            Service::Writes => self.writes,
+            Service::Reads => self.reads_since_send(),
+        }
+    }
+
     /// The ended outage in the tile of `service`, in a run without traffic. `None` if the tile also
     /// gives a record's longer wait.
     pub fn sole_outage(&self, service: Service) -> Option<ClientDelay> {
-        let of = match service {
-            Service::Writes => self.writes,
-            Service::Reads => self.reads_since_send(),
-        };
+        let of = self.shown_availability(service);
         if self.has_traffic || self.outlasts_run(service) || of.wait_longer_than_outage().is_some()
         {
             return None;

@@ -2,7 +2,7 @@
 
 use highwater_core::kafka::event::EventKind;
 use highwater_core::kafka::ids::Millis;
-use highwater_core::sim::impact::{Blocker, Delivery, Wait, Write};
+use highwater_core::sim::impact::{Blocker, Wait, Write};
 
 use crate::cause::{WaitCause, WaitReason, causes_of, conclude, is_major_part};
 use crate::facts::{Facts, SHORTEST_STALL};
@@ -28,7 +28,7 @@ pub struct RecordWait<'a> {
 /// or used `acks=0`.
 pub fn ack_waits<'a>(facts: Facts<'a>) -> Vec<RecordWait<'a>> {
     let wait = |write: &'a Write| {
-        if matches!(write.delivery, Delivery::Failed(_) | Delivery::TimedOut) {
+        if write.delivery.is_failure() {
             return None;
         }
         let wait = write.ack.as_ref()?;

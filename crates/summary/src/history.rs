@@ -2,7 +2,6 @@
 //! live play selects from them, and reads no events.
 
 use highwater_core::kafka::ids::{BrokerId, EventId, Millis};
-use highwater_core::sim::impact::Delivery;
 use highwater_core::sim::{Impact, Run, Verdict};
 
 use crate::answer::{Copies, explain_each_loss, explain_outage};
@@ -69,7 +68,7 @@ impl History {
 
         let writes = || impact.writes.iter();
         let failed = writes()
-            .filter(|write| matches!(write.delivery, Delivery::Failed(_) | Delivery::TimedOut))
+            .filter(|write| write.delivery.is_failure())
             .filter_map(|write| {
                 let count = write.records.end - write.records.start;
                 let is_unknown = facts.failures.get(&write.send) == Some(&SendFailure::Unknown);

@@ -32,6 +32,11 @@ pub enum Delivery {
 }
 
 impl Delivery {
+    /// Whether the send ended in an error or expired.
+    pub fn is_failure(self) -> bool {
+        matches!(self, Delivery::Failed(_) | Delivery::TimedOut)
+    }
+
     /// The variant's name in a run's JSON output.
     pub fn name(self) -> &'static str {
         match self {

@@ -153,10 +153,7 @@ fn final_harms(run: AnalyzedRun<'_>) -> [u64; 6] {
 }
 
 fn final_interruption(answer: &Answer, service: Service) -> Interruption {
-    let availability = match service {
-        Service::Writes => answer.writes,
-        Service::Reads => answer.reads_since_send(),
-    };
+    let availability = answer.shown_availability(service);
     let has_nothing_new = matches!(answer.reads_at_end(), Some(ReadsAtEnd::FrozenHw(_)))
         || answer.lasting_read_pause().is_some();
     let wait = availability.wait_longer_than_outage();
@@ -174,15 +171,7 @@ fn final_interruption(answer: &Answer, service: Service) -> Interruption {
         return Interruption::Ahead;
     }
 
-    let outage = availability.longest_outage.map(|period| {
-        let count = availability.count;
-        let kind = if availability.is_idle {
-            DelayKind::Unavailable
-        } else {
-            DelayKind::Stopped { count }
-        };
-        ClientDelay { kind, period }
-    });
+    let outage = availability.longest_ended_outage();
     let kind = match service {
         Service::Writes => DelayKind::SlowAcks,
         Service::Reads => DelayKind::LateRecords,

@@ -4,7 +4,6 @@ use highwater_core::clients::Client;
 use highwater_core::kafka::message::Node;
 use highwater_core::kafka::settings::Acks;
 use highwater_core::scenario::Script;
-use highwater_core::sim::impact::Delivery;
 use highwater_core::sim::{RecordVerdict, Verdict};
 
 use super::problem::{Problem, has_unreadable_records, is_lesser_loss};
@@ -158,9 +157,9 @@ impl Problem {
             let was_acked =
                 find_record(before.verdict, record).is_some_and(|old| old.acknowledged.is_some());
             let [had_failed, has_failed] = runs.map(|run| {
-                run.impact.record(record).is_some_and(|it| {
-                    matches!(it.delivery, Delivery::Failed(_) | Delivery::TimedOut)
-                })
+                run.impact
+                    .record(record)
+                    .is_some_and(|it| it.delivery.is_failure())
             });
 
             match find_record(after.verdict, record) {

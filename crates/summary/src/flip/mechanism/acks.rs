@@ -56,10 +56,8 @@ fn recourse(strict: &KnownRun<'_>, records: &[&RecordVerdict]) -> Option<Recours
         let write = strict.run.impact.record(record.record)?;
         (write.ack.as_ref()?.end? <= strict.now).then_some(write)
     };
-    let has_failed = |record: &RecordVerdict| {
-        completed(record)
-            .is_some_and(|it| matches!(it.delivery, Delivery::Failed(_) | Delivery::TimedOut))
-    };
+    let has_failed =
+        |record: &RecordVerdict| completed(record).is_some_and(|it| it.delivery.is_failure());
     let mut writes = records.iter().filter_map(|record| completed(record));
 
     if most(records, has_failed) {
