@@ -10,6 +10,7 @@ mod extras;
 mod icon;
 mod log;
 mod network;
+mod node;
 mod record_row;
 mod stage;
 mod timer;
@@ -92,7 +93,7 @@ pub fn ClusterView(
         // Most ticks of live play pass no event, and a snapshot replays part of the run.
         let instant = Memo::new(move |_| {
             let now = lab.playhead.get();
-            if lab.is_live.get() && lab.playing.get() {
+            if lab.is_playing_live() {
                 lab.result(side).last_cluster_change(now)
             } else {
                 now

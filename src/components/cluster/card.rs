@@ -1,8 +1,8 @@
 //! One node of the cluster.
 
 use highwater_core::kafka::message::Node;
+use highwater_diagram::cluster::Sent;
 use highwater_diagram::cluster::labels::{self, Label};
-use highwater_diagram::cluster::{Replica, Sent};
 use highwater_diagram::part::Mask;
 use highwater_lab::controls::Controls;
 use leptos::html;
@@ -13,6 +13,7 @@ use super::actions::ActionBar;
 use super::board::Board;
 use super::icon::NodeIcon;
 use super::log::ReplicaLog;
+use super::node::NodeState;
 use super::record_row::RecordRow;
 use super::timer::TimeoutCountdown;
 use crate::i18n::use_text;
@@ -21,6 +22,14 @@ use crate::i18n::use_text;
 #[component]
 pub fn Card(board: Board, node: Node) -> impl IntoView {
     let text = use_text();
+    let NodeState {
+        name,
+        kind,
+        controls,
+        is_leader,
+        has_log,
+        has_record_row,
+    } = NodeState::new(board, node);
     let roles =
         board.select(move |snapshot, parts| labels::role_labels(text, snapshot, node, parts));
 
@@ -36,20 +45,11 @@ pub fn Card(board: Board, node: Node) -> impl IntoView {
         _ => labels::status_labels(text, snapshot, node, parts),
     });
 
-    let controls =
-        board.select(move |snapshot, _| board.controls.get().node_controls(text, snapshot, node));
     let is_broker = matches!(node, Node::Broker(_));
-    let has_log =
-        board.select(move |snapshot, _| snapshot.replica(node).is_some_and(Replica::has_log));
-    let has_record_row = board.select(move |snapshot, _| snapshot.has_record_row(node));
     let name_class = board.select(move |snapshot, _| labels::name_class(snapshot, node));
 
     let overrides = use_context::<ClusterOverrides>().unwrap_or_default();
     let has_added_button = overrides.buttons.iter().any(|(owner, _)| *owner == node);
-    let name = match overrides.producer_name {
-        Some(name) if node == Node::Producer => name,
-        _ => labels::name(text, node),
-    };
     // Whether the status gets a line of its own, instead of the space between name and buttons.
     let has_status_line = move || match node {
         Node::Controller => true,
@@ -57,8 +57,6 @@ pub fn Card(board: Board, node: Node) -> impl IntoView {
         _ => board.controls.get() != Controls::None || has_added_button,
     };
 
-    let is_leader =
-        board.select(move |snapshot, _| snapshot.partition.leader.map(Node::Broker) == Some(node));
     // Take the followers' role badges out of the tab order, because they would repeat the same
     // glossary terms.
     let focusable = Signal::derive(move || is_leader.get() || !is_broker);
@@ -92,7 +90,7 @@ pub fn Card(board: Board, node: Node) -> impl IntoView {
     };
 
     view! {
-        <div class=class data-node=node_kind(node) data-subject=is_subject role="group" aria-label=name.clone()>
+        <div class=class data-node=kind data-subject=is_subject role="group" aria-label=name.clone()>
             <div class="cl-head">
                 <b class=move || name_class.get() data-term=(node == Node::Controller).then_some("controller")>
                     <NodeIcon node />{name.clone()}
@@ -105,16 +103,6 @@ pub fn Card(board: Board, node: Node) -> impl IntoView {
             <ActionBar board controls name=labels::name(text, node) node />
             {board.extra(|extras| extras.card_footer(board, node))}
         </div>
-    }
-}
-
-/// The `data-node` of a node's element.
-pub fn node_kind(node: Node) -> &'static str {
-    match node {
-        Node::Producer => "producer",
-        Node::Broker(_) => "broker",
-        Node::Consumer => "consumer",
-        Node::Controller => "controller",
     }
 }
 

@@ -1,16 +1,15 @@
 //! One node as a line of the stage.
 
 use highwater_core::kafka::message::Node;
-use highwater_diagram::cluster::Replica;
 use highwater_diagram::cluster::labels;
 use highwater_diagram::cluster::labels::stage::{self, Note};
 use leptos::prelude::*;
 
-use super::ClusterOverrides;
 use super::actions::ActionBar;
 use super::board::Board;
-use super::card::{Badges, node_kind};
+use super::card::Badges;
 use super::log::ReplicaLog;
+use super::node::NodeState;
 use super::record_row::{Offsets, RecordStrip};
 use super::timer::TimeoutCountdown;
 use crate::i18n::use_text;
@@ -19,29 +18,24 @@ use crate::i18n::use_text;
 #[component]
 pub fn StageLine(board: Board, node: Node) -> impl IntoView {
     let text = use_text();
-    let overrides = use_context::<ClusterOverrides>().unwrap_or_default();
-    let name = match overrides.producer_name {
-        Some(name) if node == Node::Producer => name,
-        _ => labels::name(text, node),
-    };
+    let NodeState {
+        name,
+        kind,
+        controls,
+        is_leader,
+        has_log,
+        has_record_row,
+    } = NodeState::new(board, node);
 
     let class = board.select(move |snapshot, parts| labels::card_class(snapshot, node, parts));
     let state =
         board.select(move |snapshot, parts| stage::state_labels(text, snapshot, node, parts));
     let notes = board.select(move |snapshot, parts| stage::notes(text, snapshot, node, parts));
-    let controls =
-        board.select(move |snapshot, _| board.controls.get().node_controls(text, snapshot, node));
     let reported_leo = board.select(move |snapshot, parts| {
         let replica = snapshot.replica(node);
         let label = replica.and_then(|it| labels::reported_leo_label(text, snapshot, it, parts));
         label.into_iter().collect()
     });
-
-    let is_leader =
-        board.select(move |snapshot, _| snapshot.partition.leader.map(Node::Broker) == Some(node));
-    let has_log =
-        board.select(move |snapshot, _| snapshot.replica(node).is_some_and(Replica::has_log));
-    let has_record_row = board.select(move |snapshot, _| snapshot.has_record_row(node));
 
     let records = move || match node {
         _ if has_record_row.get() => Some(view! { <RecordStrip board node /> }.into_any()),
@@ -53,7 +47,7 @@ pub fn StageLine(board: Board, node: Node) -> impl IntoView {
     let note = |note: Note| view! { <span class=note.topic.class()>{note.text}</span>" " };
 
     view! {
-        <div class=class data-node=node_kind(node) role="group" aria-label=name.clone()>
+        <div class=class data-node=kind role="group" aria-label=name.clone()>
             <div class="cl-head">
                 <b data-term=(node == Node::Controller).then_some("controller")>{name.clone()}</b>" "
                 <span class="cl-state"><Badges labels=state focusable=true /></span>
