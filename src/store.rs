@@ -163,6 +163,11 @@ impl Lab {
         at.plus(Millis(ahead as u64))
     }
 
+    /// Whether live play is running, rather than paused. Reactive.
+    pub fn is_playing_live(self) -> bool {
+        self.is_live.get() && self.playing.get()
+    }
+
     /// The result of a run. Outside a comparison, both sides give run A's. Reactive.
     pub fn result(self, side: Side) -> Arc<RunResult> {
         if side == Side::B

@@ -278,7 +278,7 @@ fn Scrubber() -> impl IntoView {
 
     // A screen reader would read out every tick of a focused slider.
     let spoken_time = move || {
-        if lab.is_live.get() && lab.playing.get() {
+        if lab.is_playing_live() {
             say!(text, LiveRunning)
         } else {
             millis(lab.playhead.get().at)

@@ -157,7 +157,7 @@ pub fn StoryView(
 
     play_by_event_while_expanded(state);
     follow_playhead(state, scroller);
-    reveal_first_row(
+    reveal_opening_row(
         state,
         scroller,
         if is_in_lab {
@@ -246,7 +246,7 @@ fn play_by_event_while_expanded(state: StoryState) {
 }
 
 /// Scrolls to `row` when the run changes, unless the user is following another.
-fn reveal_first_row(state: StoryState, scroller: NodeRef<Div>, row: &'static str) {
+fn reveal_opening_row(state: StoryState, scroller: NodeRef<Div>, row: &'static str) {
     let is_wide = Memo::new(move |_| state.width.get() > PHONE_WIDTH);
     Effect::new(move || {
         state.story.track();

@@ -8,6 +8,7 @@ use highwater_lab::puzzle::stage::{Cell, Frame, Role, Row, Scene, Stage};
 use highwater_lab::session::RunResult;
 use leptos::prelude::*;
 
+use crate::browser::history;
 use crate::browser::root::prefers_reduced_motion;
 use crate::components::playback::play_or_pause;
 use crate::i18n::use_text;
@@ -34,9 +35,7 @@ impl Player {
             false,
         );
         Effect::new(move || {
-            if location().hash().is_ok_and(|it| it == AUTOPLAY_FRAGMENT)
-                && !prefers_reduced_motion()
-            {
+            if history::fragment() == AUTOPLAY_FRAGMENT && !prefers_reduced_motion() {
                 player.play_or_pause();
             }
         });

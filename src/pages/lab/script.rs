@@ -7,10 +7,11 @@ use highwater_lab::error_span::ErrorSpan;
 use highwater_lab::session::Command;
 use leptos::prelude::*;
 use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlTextAreaElement, ScrollIntoViewOptions, ScrollLogicalPosition};
+use web_sys::{Element, HtmlTextAreaElement};
 
 use super::files::{OpenButton, SaveScriptButton};
 use super::state::use_page;
+use crate::browser::scroll;
 use crate::components::copy_button::CopyButton;
 use crate::i18n::use_text;
 
@@ -162,8 +163,6 @@ fn reveal_selection((start, end): (u32, u32), (line, column): (u32, u32)) -> Opt
     editor.set_scroll_left(x as i32 - editor.client_width() / 2);
     editor.set_scroll_top(y as i32 - editor.client_height() / 2);
 
-    let options = ScrollIntoViewOptions::new();
-    options.set_block(ScrollLogicalPosition::Nearest);
-    editor.scroll_into_view_with_scroll_into_view_options(&options);
+    scroll::bring_into_view(&editor);
     Some(())
 }

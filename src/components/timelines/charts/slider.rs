@@ -11,7 +11,7 @@ use crate::store::Lab;
 /// Whether live play runs. Values that change ten times a second can be neither read nor listened
 /// to.
 fn use_is_running(lab: Lab) -> Memo<bool> {
-    Memo::new(move |_| lab.is_live.get() && lab.playing.get())
+    Memo::new(move |_| lab.is_playing_live())
 }
 
 /// The line of values at the pointer, or else at the playhead.
