@@ -267,7 +267,7 @@ impl Charts {
         }
     }
 
-    /// The HW's strip and then the brokers', in run A (`side` 0) or B (1).
+    /// The HW's strip and then the brokers', in one run.
     pub fn strips(&self, side: Side) -> &[Strip] {
         self.sides
             .get(side.index())
@@ -284,13 +284,12 @@ impl Charts {
         self.chart(side, panel).map_or(&[], |chart| &chart.labels)
     }
 
-    /// The name of run A (0) or B (1). It is empty outside a comparison.
+    /// The name of one run. It is empty outside a comparison.
     pub fn name(&self, side: Side) -> &str {
         self.sides.get(side.index()).map_or("", |side| &side.name)
     }
 
-    /// Describes the charts of run A (`side` 0) or B (1) for screen readers: the incidents, and
-    /// each chart's labels.
+    /// Describes the charts of one run for screen readers: the incidents, and each chart's labels.
     pub fn describe(&self, side: Side) -> String {
         let parts = self.sides.get(side.index()).into_iter().flat_map(|side| {
             let history = side.history.iter().map(String::as_str);

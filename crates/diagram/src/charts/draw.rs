@@ -58,7 +58,7 @@ struct ChartWriter<'a> {
 }
 
 impl Charts {
-    /// Draws the charts of run A (`side` 0) or B (1). Compared runs get the same layout and scales.
+    /// Draws the charts of one run. Compared runs get the same layout and scales.
     pub fn svg(&self, side: Side, width: u32) -> ChartDrawing {
         self.svg_at_size(side, width, ChartSize::default())
     }

@@ -130,7 +130,7 @@ fn candidates(text: &Text, snapshot: &ClusterSnapshot, node: Node, parts: Parts)
         }
     }
 
-    notes.sort_by_key(|note| note.topic);
+    notes.sort_by_cached_key(|note| note.topic);
     notes
 }
 
