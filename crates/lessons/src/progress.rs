@@ -1,5 +1,5 @@
 //! The reader's progress, stored as
-//! `{slug: {seen: [1], done: true, picks: {"3": ["0"] | "shown"}}}`.
+//! `{slug: {seen: [1], done: true, experiment: true, picks: {"3": ["0"] | "shown"}}}`.
 //!
 //! The data stays untyped JSON so that one damaged or unknown field never costs the reader the
 //! rest.
@@ -40,6 +40,11 @@ impl Progress {
     /// Whether a lesson is finished, or a challenge solved.
     pub fn is_done(&self, slug: &str) -> bool {
         self.0[slug]["done"] == true
+    }
+
+    /// Whether the task of a lesson's experiment was ever completed.
+    pub fn is_experiment_done(&self, slug: &str) -> bool {
+        self.0[slug]["experiment"] == true
     }
 
     /// The steps that were opened, the most recent one last.
@@ -133,6 +138,10 @@ impl Progress {
     /// Marks a lesson as finished, or a challenge as solved.
     pub fn finish(&mut self, slug: &str) {
         *self.field(slug, "done") = true.into();
+    }
+
+    pub fn finish_experiment(&mut self, slug: &str) {
+        *self.field(slug, "experiment") = true.into();
     }
 
     /// Saves a response, or forgets it for `None`. Showing the solution does not replace an answer,

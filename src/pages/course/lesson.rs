@@ -23,6 +23,7 @@ mod setting;
 mod share;
 mod stage;
 mod step;
+mod task;
 mod views;
 pub(super) mod walkthrough;
 mod watch;
@@ -65,11 +66,12 @@ pub fn LessonPage(lesson: Lesson) -> impl IntoView {
     let experiment = move || {
         let lesson = navigator.lesson.read_value();
         let experiment = lesson.experiment.clone()?;
+        let slug = lesson.entry.slug.clone();
         let next = lesson.next.clone();
         let next_in_chapter = lesson.next_in_chapter.clone();
         shows_last_step
             .get()
-            .then(|| view! { <ExperimentSection experiment next next_in_chapter /> })
+            .then(|| view! { <ExperimentSection slug experiment next next_in_chapter /> })
     };
 
     view! {

@@ -1,15 +1,15 @@
 //! The experiment below a lesson's last step: a task, and a running cluster to try it on.
 
-use highwater_i18n::arg::either;
 use highwater_i18n::say;
 use highwater_lab::session::{Command, Session};
 use highwater_lessons::content::{Experiment, Link};
-use highwater_lessons::experiment::{Setup, Stage, TaskProgress};
+use highwater_lessons::experiment::{Setup, Stage};
 use leptos::context::Provider;
 use leptos::ev;
 use leptos::html::Div;
 use leptos::prelude::*;
 
+use super::task::{RESULT_SELECTOR, Task, TaskStatus};
 use crate::browser::observe::use_on_screen;
 use crate::browser::{focus, scroll};
 use crate::components::lab_link::LabLink;
@@ -20,10 +20,11 @@ use crate::route::use_route;
 use crate::store::Lab;
 
 const HEADING_ID: &str = "experiment";
-const RESULT_SELECTOR: &str = ".experiment-result";
 
 #[component]
 pub fn ExperimentSection(
+    /// The lesson's slug.
+    slug: String,
     experiment: Experiment,
     /// The page after the lesson.
     next: Link,
@@ -36,25 +37,22 @@ pub fn ExperimentSection(
         result_html,
         setup,
     } = experiment;
-    let setup = StoredValue::new(setup);
+    let task = Task::new(slug, setup, goals);
+    let is_done = task.is_done;
+    reveal_next_part(task.stage, task.setup);
 
     // The simulation waits until the reader gets here, so that it does not delay the last step.
     let node = NodeRef::<Div>::new();
     let is_on_screen = use_on_screen(node);
     let was_seen = Memo::new(move |before| before == Some(&true) || is_on_screen.get());
 
-    let progress = RwSignal::new(TaskProgress::default());
-    let stage = Memo::new(move |_| progress.get().stage);
-    let is_done = Memo::new(move |_| stage.get() == Stage::Done);
-    reveal_next_part(stage, setup);
-
     view! {
         <section class="experiment" aria-labelledby=HEADING_ID>
             <h2 id=HEADING_ID tabindex="-1">{inline(&heading)}</h2>
             <Prose html=task_html />
-            <Status progress goals setup />
+            <TaskStatus task />
             <div class="experiment-cluster lesson-live stage" node_ref=node>
-                <Show when=move || was_seen.get()><ExperimentCluster setup progress /></Show>
+                <Show when=move || was_seen.get()><ExperimentCluster task /></Show>
             </div>
             <div class="experiment-result" class:experiment-done=is_done>
                 <Fold label=say!(use_text(), ExperimentResult) needs_app=false open=is_done>
@@ -72,39 +70,6 @@ pub fn ExperimentSection(
             </div>
         </section>
     }
-}
-
-/// Says what is left to do, or that the experiment is done.
-#[component]
-fn Status(
-    progress: RwSignal<TaskProgress>,
-    goals: Vec<String>,
-    setup: StoredValue<Setup>,
-) -> impl IntoView {
-    let text = use_text();
-    let done = move || {
-        view! {
-            {say!(text, ExperimentDone)}" "
-            <button type="button" class="link" on:click=|_| scroll::to_each(&[RESULT_SELECTOR])>
-                {say!(text, ExperimentRead)}<span aria-hidden="true">" ↓"</span>
-            </button>
-        }
-    };
-    let words = move || {
-        let progress = progress.get();
-        match (progress.stage, goals.get(progress.goals_met)) {
-            (Stage::Done, _) => Some(done().into_any()),
-            (_, Some(goal)) => Some(inline(&say!(text, ExperimentToDo, name = *goal)).into_any()),
-            (Stage::Flipping, None) => {
-                let toggles = &setup.read_value().toggles;
-                let names = toggles.iter().map(|it| it.label(text)).collect();
-                Some(say!(text, ExperimentFlip, setting = either(text, names)).into_any())
-            }
-            (Stage::Clicking, None) if goals.is_empty() => None,
-            (Stage::Clicking, None) => Some(say!(text, QuestionPlaying).into_any()),
-        }
-    };
-    view! { <p class="experiment-status lesson-live" role="status">{words}</p> }
 }
 
 /// When playback pauses, scrolls to the toggles if the task has any, and otherwise to the result.
@@ -127,25 +92,16 @@ fn reveal_next_part(stage: Memo<Stage>, setup: StoredValue<Setup>) {
 }
 
 #[component]
-fn ExperimentCluster(setup: StoredValue<Setup>, progress: RwSignal<TaskProgress>) -> impl IntoView {
+fn ExperimentCluster(task: Task) -> impl IntoView {
+    let setup = task.setup;
     let text = use_text();
     let root = use_route().root();
     let original = StoredValue::new(setup.read_value().session());
     let lab = Lab::new(original.get_value());
-
-    Effect::new(move || {
-        let before = progress.get_untracked();
-        let next = lab.with(|session| setup.read_value().advance(before, session));
-        if next != before {
-            progress.set(next);
-            if before.stage == Stage::Clicking && next.stage != Stage::Clicking {
-                lab.update(Session::pause_live_play);
-            }
-        }
-    });
+    task.follow(lab);
 
     let show_solution = move |_| {
-        progress.set(TaskProgress::default());
+        task.restart();
         lab.reset_to(setup.read_value().solved_session());
         lab.dispatch(Command::PlayPause);
         scroll::to_each(&[".running .player", ".running > :first-child"]);
