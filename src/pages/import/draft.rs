@@ -1,4 +1,14 @@
 //! The user's input: the text box, attached texts, and corrected settings.
+//!
+//! Three rules decide what an action does to it:
+//!
+//! - A paste or a file is added to the user's own input, but replaces an example.
+//! - An example, "Clear" or a second large paste replaces the user's input, and keeps it as the
+//!   one backup.
+//! - Corrected settings belong to the text that they correct, and end when that is removed.
+//!
+//! For example, a user pastes a topic, and then opens two examples. The backup still has the topic,
+//! because the first example was not the user's input.
 
 use highwater_core::scenario::normalize;
 use highwater_i18n::{Text, say};

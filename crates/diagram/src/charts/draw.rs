@@ -3,6 +3,19 @@
 //! A chart is drawn as labelled *bars* if it has few sends, and otherwise as a *plot*: a client's
 //! counts, or the strips with their lags. Its *peers* are the same chart in each compared run,
 //! including its own.
+//!
+//! The *strips* are the rows that show the HW's and each broker's state over time. A drawing has
+//! them once: in the lag chart if that is a plot, and otherwise above all charts. For example, a
+//! run with two sends is drawn as
+//!
+//! ```text
+//! strips          Broker 1 [ leader  | crashed ]
+//! acks as bars    m1       [==]
+//!                 m2            [======]
+//! ```
+//!
+//! whereas one with steady traffic has three plots, and nothing above them. A lesson's lanes have
+//! only the incidents above them.
 
 mod bars;
 mod counts;

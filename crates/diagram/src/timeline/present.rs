@@ -1,4 +1,16 @@
 //! Cuts a finished timeline at the playhead, for the frames of Charts during live play.
+//!
+//! A frame shows only what an observer could know by then, so that it gives nothing away. Whatever
+//! begins later is left out, and whatever ends later is still open. A period that counts only once
+//! it has lasted a while, such as an outage, appears when it has lasted that long.
+//!
+//! For example, writes stop from 3 s to 11 s, and a send at 4 s is acknowledged at 11 s:
+//!
+//! | Playhead | The outage | The send |
+//! |---|---|---|
+//! | 3.5 s | Left out: it may yet end within [`LONG_WAIT`] | Left out |
+//! | 6 s | Open since 3 s | Pending |
+//! | 12 s | From 3 s to 11 s | Acknowledged after 7 s |
 
 use highwater_core::kafka::ids::{EventId, Millis};
 use highwater_core::sim::{Instant, Run};
@@ -11,7 +23,9 @@ use super::{Lane, NoLatency, SendLatency, Span, SpanKind, Timeline, first_hidden
 #[derive(Clone, Copy)]
 struct Cut {
     now: Millis,
+    /// The first millisecond that is not over: `now`, if the playhead is between its events.
     hidden_from: Millis,
+    /// The number of events before the playhead.
     event_count: usize,
 }
 
@@ -59,7 +73,8 @@ impl Timeline {
     }
 }
 
-/// Adds `next` to `kept` if they are parts of one send that only a later loss tells apart.
+/// Adds `next` to `kept` if they are parts of one send that only a later loss tells apart. A send
+/// of m1–m4 that will lose m3–m4 is two entries, which would give the loss away.
 fn rejoin(next: &mut SendLatency, kept: &mut SendLatency) -> bool {
     let records = kept.records;
     let is_alike = SendLatency { records, ..*next } == *kept;

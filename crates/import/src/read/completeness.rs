@@ -1,4 +1,13 @@
 //! Finds signs that a tool's output is cut off or followed by an error.
+//!
+//! A partition that the output lacks may be the one at risk, so each sign is a warning. There are
+//! three kinds:
+//!
+//! | Sign | Example | Found by |
+//! |---|---|---|
+//! | A line says so | `Error while executing …`, or `...` after a partition | [`read`] |
+//! | The last line stops early | `Isr: 1,` | [`warn_if_last_line_truncated`] |
+//! | The parts do not add up | `PartitionCount: 3` above two partitions | [`warn_incomplete_topics`] |
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -78,7 +87,11 @@ fn has_isr_column(text: &str) -> bool {
 }
 
 /// Warns if `kafka-topics.sh --describe` output is cut off in its last line, even if the fields
-/// before the cut parse.
+/// before the cut parse. The line then ends in one of these ways:
+///
+/// - inside a list, as `Isr: 1,`;
+/// - as `Isr: 1` without a line end, in output that goes on to the ELR columns;
+/// - inside the first word of the next partition's line, as `Top`.
 pub fn warn_if_last_line_truncated(lines: &[Line], has_line_end: bool, parsed: &mut ParsedInput) {
     let [earlier @ .., previous, last] = lines else {
         return;
@@ -93,9 +106,8 @@ pub fn warn_if_last_line_truncated(lines: &[Line], has_line_end: bool, parsed: &
         !has_line_end && text.contains("Isr:") && has_elr_columns && !has_last_column(last);
 
     let in_partition = has_isr_column(text) && (text.ends_with(',') || lacks_column);
-    // The next line was cut inside its first word, as in `Top`.
-    let in_header = has_isr_column(previous.text) && "Topic".starts_with(text);
-    if in_partition || in_header {
+    let in_first_word = has_isr_column(previous.text) && "Topic".starts_with(text);
+    if in_partition || in_first_word {
         parsed.warn(last.at, Problem::Truncated);
     }
 }
