@@ -87,7 +87,11 @@ impl Session {
         if naming::script_with_same_title(self).is_some() {
             text = lines::without_title(&text);
         }
-        match Script::parse(&text) {
+        let parsed = Script::parse(&text).or_else(|_| {
+            text = lines::within_bounds(&text);
+            Script::parse(&text)
+        });
+        match parsed {
             Ok(script) => Some((script, text)),
             Err(errors) => {
                 self.error = errors.into_iter().next().map(CommandError::Step);

@@ -1,6 +1,6 @@
 //! Edits single lines of a script.
 
-use highwater_core::scenario::{Counted, Expected, ScriptError, names, parse};
+use highwater_core::scenario::{Counted, Expected, ScriptError, names, parse, time};
 use highwater_summary::trial::SettingsChange;
 
 /// The maximum number of passes that remove invalid lines. Removing a line can make a later line
@@ -103,6 +103,36 @@ pub fn without_invalid(mut text: String) -> String {
         text = lines.concat();
     }
     String::new()
+}
+
+/// Moves each time and offset that an edit has put out of range to its bound. That changes no run:
+/// an overdue step begins as soon as it can, and a `keep` beyond the log's end drops nothing.
+///
+/// If a click ends the traffic after 6 sends, a later `power-loss 3 keep=19` gets `keep=6`.
+pub fn within_bounds(text: &str) -> String {
+    let mut lines: Vec<_> = text.split_inclusive('\n').map(str::to_owned).collect();
+    // A later time can raise the bound of the lines below it.
+    for _ in 0..lines.len() {
+        let errors = parse(&lines.concat()).err().unwrap_or_default();
+        let Some((error, bound)) = errors.iter().find_map(|it| Some((it, bound_of(it)?))) else {
+            break;
+        };
+        if let Some(line) = lines.get_mut(error.line.saturating_sub(1) as usize) {
+            let start = error.column.saturating_sub(1) as usize;
+            let rest = line.chars().skip(start + error.length as usize);
+            let before = line.chars().take(start);
+            *line = before.chain(bound.chars()).chain(rest).collect();
+        }
+    }
+    lines.concat()
+}
+
+fn bound_of(error: &ScriptError) -> Option<String> {
+    match error.expected {
+        Expected::NotBefore(earliest) => Some(time::print(earliest)),
+        Expected::OffsetUpTo(last) => Some(last.to_string()),
+        _ => None,
+    }
 }
 
 /// Writes each pair of `change` with [`with_setting`], in canonical order.

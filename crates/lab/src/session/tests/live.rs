@@ -159,6 +159,11 @@ fn switching_off_keeps_the_sends_and_steps_that_have_played() {
             2_700,
             "at 0ms traffic every 1s for 2s\nat 1.5s check\nat 2.3s kill 3\n",
         ),
+        (
+            "at 0ms traffic every 1s for 9s\nat 8s power-loss 2,3 keep=6\nat 9s bounce 1 keep=7\n",
+            2_500,
+            "at 0ms traffic every 1s for 2s\nat 8s power-loss 2,3 keep=2\nat 9s bounce 1 keep=2\n",
+        ),
     ] {
         let mut session = playing_from(before, click);
         session.apply(Command::KeepSending(false));
@@ -167,6 +172,23 @@ fn switching_off_keeps_the_sends_and_steps_that_have_played() {
         session.apply(Command::Undo);
         assert_eq!(&**session.text(), before);
     }
+}
+
+#[test]
+fn a_click_before_overdue_steps_keeps_their_times_in_order() {
+    // The restart waits for the controller, so the steps after it begin two minutes late.
+    let mut session = playing_from(
+        "set client=java\ntraffic every 1s for 20s\nat 1s kill-controller\nat 2s restart 1\n\
+         at 3s produce\nat 4s check\nafter 1s check\nat 6s restart 2\n",
+        10_000,
+    );
+    let before = session.result().run.clone();
+    session.apply(Command::Act(Action::PauseFetch(BrokerId(3))));
+    assert_eq!(session.error(), None);
+    assert!(session.text().contains("at 10.001s pause-fetch 3\n"));
+
+    let seen = before.events_before(at(10_000));
+    assert_eq!(session.result().run.events[..seen], before.events[..seen]);
 }
 
 #[test]
