@@ -1,45 +1,56 @@
-//! Makes min ISR the cause for as long as too few replicas worked. Only a repair ends such a time, so
-//! no timeout or election that falls into it decides how long a client waits.
+//! Makes min ISR the cause for as long as too few replicas worked, even before the ISR shrank. Only a
+//! repair ends such a *shortage*, so no timeout or election that falls into it decides the wait.
+//!
+//! Say that min ISR is 2, and both followers stall at 5 s. Writes wait for them until they leave the
+//! ISR at 45 s, and then for min ISR.
+//!
+//! - If one resumes at 70 s, min ISR gets all 65 s: another lag limit would have changed nothing.
+//! - If one resumes at 46 s, the followers keep their 40 s: a lower minimum would have saved only 1 s.
 
 use super::WaitReason;
 use crate::facts::{Facts, NOTICEABLE};
 use crate::interval::{Period, merge_preferring_first, remove_overlaps, total_length, within};
 use crate::waits::WaitPeriod;
 
-/// Min ISR does not explain a wait for members of the ISR that is this many times as long as the
-/// time below it. A lower minimum would have left that wait as it was.
+/// Min ISR takes over a wait for members of the ISR that is up to this many times as long as the rest
+/// of the shortage.
 const MAX_EXTENSION: u64 = 8;
 
 /// Extends each period below min ISR back to the fault that left too few replicas.
 pub fn extend_shortages(facts: Facts<'_>, periods: &[WaitPeriod]) -> Vec<WaitPeriod> {
     let extend = |period: &WaitPeriod| {
-        // Without any working replica, the client lacks a leader, whatever the minimum is.
-        let min = period.by.unmet_min_isr().filter(|min| *min > 1)?;
-        let shortages = facts
-            .index
-            .spans(|status| (status.replicas_short_of(min) > 0).then_some(()));
-        let shortage = shortages
-            .iter()
-            .find(|it| it.period().overlap(period.period()) >= NOTICEABLE)?;
+        let shortage = shortage_behind(facts, period)?;
         let start = shortage.start.clamp(periods[0].start, period.start);
         let end = shortage
             .end_or_forever()
             .min(periods.last()?.end_or_forever());
-        let mut in_isr = within(
-            periods,
-            Period {
-                start,
-                end: Some(period.start),
-            },
-        );
-        in_isr.retain(|it| matches!(it.by, WaitReason::Followers { .. }));
-        (total_length(&in_isr).0 / MAX_EXTENSION <= end.since(period.start).0).then(|| WaitPeriod {
+
+        let before = Period {
+            start,
+            end: Some(period.start),
+        };
+        let mut for_followers = within(periods, before);
+        for_followers.retain(|it| matches!(it.by, WaitReason::Followers { .. }));
+        let below_min_isr = end.since(period.start);
+
+        (total_length(&for_followers).0 / MAX_EXTENSION <= below_min_isr.0).then(|| WaitPeriod {
             start,
             ..period.clone()
         })
     };
     let extended = periods.iter().filter_map(extend).collect();
     merge_preferring_first(remove_overlaps(extended), periods)
+}
+
+/// The shortage that kept the ISR too small during `period`, if that is its reason.
+fn shortage_behind(facts: Facts<'_>, period: &WaitPeriod) -> Option<Period> {
+    // Short of one replica, the client lacks a leader, whatever the minimum is.
+    let min = period.by.unmet_min_isr().filter(|min| *min > 1)?;
+    let shortages = facts
+        .index
+        .spans(|status| (status.replicas_short_of(min) > 0).then_some(()));
+    let mut shortages = shortages.iter().map(|it| it.period());
+    shortages.find(|it| it.overlap(period.period()) >= NOTICEABLE)
 }
 
 #[cfg(test)]
@@ -71,6 +82,11 @@ mod tests {
                 "",
                 "at 5s pause-fetch 2,3 / at 20s resume-fetch 2,3",
                 "Followers",
+            ),
+            (
+                "",
+                "at 5s pause-fetch 2,3 / at 46s resume-fetch 2",
+                "Followers, SmallIsr",
             ),
             (
                 "",

@@ -1,4 +1,7 @@
-//! Checks that the answer reports a start section's records that waited, and logs that differ.
+//! Checks what the answer says about a start section's records, and about logs that differ.
+//!
+//! Those records have no number and no append event. So the checks rebuild every log from the start
+//! section, and take two entries for the same record if they have the same offset and epoch.
 
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -65,14 +68,20 @@ impl Logs {
 
 /// How long the first leader's record at `offset` waited, and whether it was then dropped. `None` if
 /// there is no such record, or it was readable at once.
+///
+/// The wait begins at 0 ms. It ends when the newest leader's HW (for `read_committed`, its LSO)
+/// passes the record, or a new leader lacks it. If the leader starts with `log=0:5 hw=3`, offset 2
+/// has no wait, and offset 4 waits until the HW is 5. If a follower with `log=0:4` takes over first,
+/// offset 4 is dropped then. The record of a transaction that is aborted counts as dropped too.
 fn wait_of(run: &Run, offset: Offset) -> Option<(Period, bool)> {
     let start = run.scenario.start.as_ref()?;
     let waits_for_lso = run.scenario.settings.isolation == Isolation::ReadCommitted;
+    // The first offset of the start section's transaction, while that holds the consumer back.
     let mut open = start.open_transaction.filter(|_| waits_for_lso);
     let mut is_aborted = false;
     let mut logs = Logs::at_start(run);
     let mut record = None;
-    let mut leader = None;
+    let mut newest_leader = None;
 
     let waited = |end| Period {
         start: Millis(0),
@@ -80,27 +89,33 @@ fn wait_of(run: &Run, offset: Offset) -> Option<(Period, bool)> {
     };
     for event in &run.events {
         logs.apply(&event.kind);
-        let leads = |broker| leader.is_some_and(|(_, id)| id == broker);
-        let readable = match event.kind {
+        let is_newest = |broker| newest_leader.is_some_and(|(_, id)| id == broker);
+        let readable_end = match event.kind {
             EventKind::BecameLeader {
                 broker, epoch, hw, ..
-            } if leader.is_none_or(|(known, _)| epoch >= known) => {
+            } if newest_leader.is_none_or(|(known, _)| epoch >= known) => {
                 // A transaction holds nothing back on a leader that lacks its first record.
                 open = open.filter(|first| {
                     matches!(logs.record(broker, *first), Some((Payload::Before, _)))
                 });
-                let readable = open.map_or(hw, |first| first.min(hw));
+                let readable_end = open.map_or(hw, |first| first.min(hw));
+
                 let own = logs.record(broker, offset);
-                if leader.is_none() {
-                    record = Some(own.filter(|_| offset >= readable)?);
+                if newest_leader.is_none() {
+                    record = Some(own.filter(|_| offset >= readable_end)?);
                 } else if own != record {
                     return Some((waited(Some(event.at)), true));
                 }
-                leader = Some((epoch, broker));
-                readable
+                newest_leader = Some((epoch, broker));
+                readable_end
             }
-            EventKind::HwChanged { broker, to, .. } if leads(broker) && !waits_for_lso => to,
-            EventKind::LsoChanged { broker, to, .. } if leads(broker) && waits_for_lso => to,
+            EventKind::HwChanged {
+                broker,
+                to,
+                leads: true,
+                ..
+            } if is_newest(broker) && !waits_for_lso => to,
+            EventKind::LsoChanged { broker, to, .. } if is_newest(broker) && waits_for_lso => to,
             EventKind::TransactionChanged {
                 transaction: 1,
                 state: TransactionState::Aborted,
@@ -111,15 +126,16 @@ fn wait_of(run: &Run, offset: Offset) -> Option<(Period, bool)> {
             _ => continue,
         };
 
-        open = open.filter(|first| *first >= readable);
-        if readable > offset && !matches!(event.kind, EventKind::HwChanged { leads: false, .. }) {
+        if offset < readable_end {
             return Some((waited(Some(event.at)), is_aborted));
         }
+        open = open.filter(|first| *first >= readable_end);
     }
     record.map(|_| (waited(None), false))
 }
 
-/// Whether the records at `offsets` waited as [`Finding::InitialHidden`] says.
+/// Whether the records at `offsets` waited as [`Finding::InitialHidden`] says: the last for exactly
+/// `period`, and the first for at least 90 % of it.
 pub fn waited(run: &Run, offsets: &Range<Offset>, period: Period, is_dropped: bool) -> bool {
     let length = period.length().0;
     wait_of(run, Offset(offsets.end.0 - 1)) == Some((period, is_dropped))
@@ -131,7 +147,8 @@ pub fn waited(run: &Run, offsets: &Range<Offset>, period: Period, is_dropped: bo
 /// Requires Reads and the cause to report an initial record that waited a second or more. Returns 1
 /// if there is one.
 pub fn check_waits_reported(run: &Run, answer: &Answer) -> Result<u64, String> {
-    // The last record that a leader keeps can wait longer than the last of its batch.
+    // The longest wait is that of a batch's first or last record, or of the last one that a new leader
+    // keeps of a batch.
     let elections = run.events.iter().filter_map(|event| match event.kind {
         EventKind::BecameLeader { epoch_start, .. } => epoch_start.0.checked_sub(1).map(Offset),
         _ => None,
