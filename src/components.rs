@@ -23,6 +23,7 @@ pub mod remark;
 pub mod run_key;
 pub mod run_warnings;
 pub mod running_cluster;
+pub mod screen;
 pub mod script_link;
 pub mod segmented;
 pub mod share;

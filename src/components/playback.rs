@@ -147,11 +147,18 @@ pub fn PlaybackControls() -> impl IntoView {
 }
 
 /// The lab's controls in one row, which ends in the button that skips time. The page shows the
-/// caption, and handles the Space key.
+/// caption.
 #[component]
-pub fn StagePlayback() -> impl IntoView {
+pub fn StagePlayback(
+    /// The key that plays and pauses, which the page handles.
+    #[prop(optional)]
+    shortcut: Option<&'static str>,
+    /// Stops the clock while it is true.
+    #[prop(optional, into)]
+    is_suspended: Signal<bool>,
+) -> impl IntoView {
     let lab = use_lab();
-    use_frame_loop(Signal::stored(false));
+    use_frame_loop(is_suspended);
 
     let time = move || {
         let at = lab.playhead.get().at;
@@ -164,7 +171,7 @@ pub fn StagePlayback() -> impl IntoView {
     view! {
         <div class="player player-stage" role="group" aria-label=say!(use_text(), PlayerName)>
             <div class="player-controls">
-                <PlayButton attr:id=PLAY_BUTTON_ID attr:aria-keyshortcuts="Space" />
+                <PlayButton attr:id=PLAY_BUTTON_ID attr:aria-keyshortcuts=shortcut />
                 {step_buttons()}
                 <Scrubber />
                 <b class="player-clock">{time}</b>

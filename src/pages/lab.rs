@@ -1,10 +1,9 @@
 //! The lab: one result and one picture of a scenario.
 //!
-//! The `sidebar` has the answer and the toggles, the `stage` has the cluster, and the `panels` are
+//! The `sidebar` has the answer and the toggles, the [`Stage`] has the cluster, and the `panels` are
 //! below both. `address` keeps the history, and `style/lab-screen.css` has the layout.
 
 mod address;
-mod answer;
 mod comparison;
 mod details;
 mod dialog;
@@ -23,26 +22,29 @@ mod script;
 mod settings;
 mod share;
 mod sidebar;
-mod stage;
 mod state;
 
+use highwater_core::kafka::message::Node;
+use highwater_lab::controls::Controls;
 use highwater_lab::session::Session;
+use leptos::context::Provider;
 use leptos::prelude::*;
 
+use crate::components::cluster::ClusterOverrides;
 use crate::components::playback::StagePlayback;
+use crate::components::screen::stage::Stage;
 use crate::i18n::{Localized, use_language};
 use crate::lab_handover;
 use crate::store::Lab;
-use answer::VerdictDialog;
 use comparison::CompareDialog;
 use entry::Entry;
+use keep_sending::KeepSending;
 use notices::Notices;
 use panels::Panels;
 use picker::PickerDialog;
 use settings::SettingsDialog;
 use share::LabShareDialog;
 use sidebar::Sidebar;
-use stage::Stage;
 use state::{Modal, Page, use_page};
 
 /// The lab, whose session survives a change of language.
@@ -88,12 +90,19 @@ pub fn LabPage() -> impl IntoView {
 
 #[component]
 fn LabLayout() -> impl IntoView {
+    let overrides = ClusterOverrides {
+        buttons: vec![(Node::Producer, ViewFn::from(KeepSending))],
+        ..ClusterOverrides::default()
+    };
     view! {
         <main id="main" class="lab" tabindex="-1">
             <Notices />
-            <div class="lab-top"><Sidebar /><Stage /></div>
+            <div class="lab-top">
+                <Sidebar />
+                <Provider value=overrides><Stage controls=Controls::All /></Provider>
+            </div>
             // The player is outside the stage, so that it can stay in view beside the panels.
-            <StagePlayback />
+            <StagePlayback shortcut="Space" />
             <Panels />
             <Modals />
         </main>
@@ -107,7 +116,6 @@ fn Modals() -> impl IntoView {
         Modal::Picker => view! { <PickerDialog /> }.into_any(),
         Modal::Settings => view! { <SettingsDialog /> }.into_any(),
         Modal::Compare => view! { <CompareDialog /> }.into_any(),
-        Modal::Verdict => view! { <VerdictDialog /> }.into_any(),
         Modal::Share => view! { <LabShareDialog /> }.into_any(),
         Modal::Figure => view! { <LabShareDialog starts_in_builder=true /> }.into_any(),
     };

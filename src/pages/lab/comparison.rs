@@ -12,10 +12,10 @@ use highwater_summary::setting_names::VERSION;
 use highwater_summary::trial::SettingsChange;
 use leptos::prelude::*;
 
-use super::answer::ANSWER_SELECTOR;
 use super::dialog::Dialog;
 use super::state::{Modal, Page, use_page};
 use crate::browser::{focus, scroll};
+use crate::components::screen::answer::ANSWER_SELECTOR;
 use crate::i18n::use_text;
 
 pub const CLOSE_B_ID: &str = "close-b";

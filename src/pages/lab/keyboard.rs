@@ -38,11 +38,8 @@ pub fn handle_shortcuts(page: Page) {
             clicked.set_value(false);
         }
 
-        if event.default_prevented()
-            || event.alt_key()
-            || is_typing(&event)
-            || page.modal.get_untracked().is_some()
-        {
+        let has_dialog = matches!(document().query_selector("dialog[open]"), Ok(Some(_)));
+        if event.default_prevented() || event.alt_key() || is_typing(&event) || has_dialog {
             return;
         }
 

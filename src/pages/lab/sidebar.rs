@@ -5,11 +5,16 @@ use highwater_i18n::{Key, say};
 use highwater_lab::session::{Command, naming, run_names};
 use leptos::prelude::*;
 
-use super::answer::Answer;
 use super::comparison::{CLOSE_B_ID, CommandButton};
+use super::share::FigureNotice;
 use super::state::{Modal, use_page};
+use crate::components::prevention::PreventedByLine;
+use crate::components::screen::answer::Answer;
 use crate::components::toggles::Toggles;
 use crate::i18n::use_text;
+
+/// The full verdict has the other fixes.
+const MAX_FIXES: usize = 2;
 
 #[component]
 pub fn Sidebar() -> impl IntoView {
@@ -34,7 +39,7 @@ pub fn Sidebar() -> impl IntoView {
             <h1 title=name>
                 <ModalButton modal=Modal::Picker class="lab-name"><span>{name}</span></ModalButton>
             </h1>
-            <Answer />
+            <LabAnswer />
             <div class="toggle-rows" class:toggle-rows-pair=comparing>
                 <Toggles names_run=true />
                 <Show when=comparing><Toggles side=Side::B names_run=true /></Show>
@@ -51,8 +56,32 @@ pub fn Sidebar() -> impl IntoView {
     }
 }
 
+/// The answer, with the fixes or a hint.
 #[component]
-pub fn ModalButton(
+fn LabAnswer() -> impl IntoView {
+    let lab = use_page().lab;
+    let text = use_text();
+    let has_errors = lab.select(|session| !session.errors().is_empty());
+    let hint = lab.select(move |session| session.hint(text));
+
+    let notices = move || {
+        view! {
+            <FigureNotice />
+            <Show when=move || lab.with_content(naming::is_shortened)>
+                <p class="quiet" role="note">{say!(text, ScenarioShortened)}</p>
+            </Show>
+        }
+    };
+    view! {
+        <Answer notices>
+            <Show when=move || !has_errors.get()><PreventedByLine limit=MAX_FIXES /></Show>
+            <p class="lab-hint" role="status" aria-label=say!(text, RecipeLabel)>{hint}</p>
+        </Answer>
+    }
+}
+
+#[component]
+fn ModalButton(
     modal: Modal,
     #[prop(default = "btn")] class: &'static str,
     children: Children,

@@ -18,7 +18,6 @@ pub enum Modal {
     Picker,
     Settings,
     Compare,
-    Verdict,
     Share,
     /// Share, starting in its figure builder.
     Figure,
@@ -31,7 +30,6 @@ impl Modal {
             Modal::Picker => "open-picker",
             Modal::Settings => "open-settings",
             Modal::Compare => "open-compare",
-            Modal::Verdict => "open-verdict",
             Modal::Share | Modal::Figure => "open-share",
         }
     }

@@ -1,32 +1,26 @@
 //! The stage: the playhead's sentence above the cluster of each run.
 
-use highwater_core::kafka::message::Node;
+use highwater_diagram::part::Parts;
 use highwater_diagram::side::Side;
 use highwater_lab::controls::Controls;
 use highwater_lab::session::Session;
 use highwater_lab::session::playback::Caption;
 use highwater_lab::session::run_names::differing_settings;
-use leptos::context::Provider;
 use leptos::prelude::*;
 
-use super::keep_sending::KeepSending;
-use super::state::use_page;
-use crate::components::cluster::{ClusterOverrides, ClusterView};
+use crate::components::cluster::ClusterView;
 use crate::components::playback::caption::{CaptionWords, politeness};
 use crate::i18n::use_text;
+use crate::store::use_lab;
 
 #[component]
-pub fn Stage() -> impl IntoView {
-    let page = use_page();
-    let lab = page.lab;
+pub fn Stage(controls: Controls, #[prop(optional)] parts: Parts) -> impl IntoView {
+    let lab = use_lab();
+    let is_comparing = Memo::new(move |_| lab.run_b.read().is_some());
     let caption = lab.select(Session::caption);
     // The explanation of an event, or the words for two runs, would not fit in large type.
-    let is_long = move || page.comparing.get() || matches!(caption.get(), Caption::Event { .. });
+    let is_long = move || is_comparing.get() || matches!(caption.get(), Caption::Event { .. });
 
-    let overrides = ClusterOverrides {
-        buttons: vec![(Node::Producer, ViewFn::from(KeepSending))],
-        ..ClusterOverrides::default()
-    };
     view! {
         <div class="lab-stage stage">
             <p
@@ -38,10 +32,8 @@ pub fn Stage() -> impl IntoView {
                 <CaptionWords caption />
             </p>
             <div class="lab-clusters">
-                <Provider value=overrides>
-                    <RunCluster side=Side::A />
-                    <Show when=move || page.comparing.get()><RunCluster side=Side::B /></Show>
-                </Provider>
+                <RunCluster side=Side::A controls parts />
+                <Show when=move || is_comparing.get()><RunCluster side=Side::B controls parts /></Show>
             </div>
         </div>
     }
@@ -49,8 +41,8 @@ pub fn Stage() -> impl IntoView {
 
 /// One run's cluster, under its name in a comparison.
 #[component]
-fn RunCluster(side: Side) -> impl IntoView {
-    let lab = use_page().lab;
+fn RunCluster(side: Side, controls: Controls, parts: Parts) -> impl IntoView {
+    let lab = use_lab();
     let text = use_text();
     let name = move || {
         let settings = lab.with_content(|session| differing_settings(text, session))?;
@@ -58,5 +50,5 @@ fn RunCluster(side: Side) -> impl IntoView {
             <p class="run-key"><span><b class="run-letter">{side.letter()}</b>" "{settings[side].clone()}</span></p>
         })
     };
-    view! { <div>{name}<ClusterView controls=Controls::All is_stage=true side /></div> }
+    view! { <div>{name}<ClusterView controls parts is_stage=true side /></div> }
 }
