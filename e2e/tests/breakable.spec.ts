@@ -154,30 +154,42 @@ test("an experiment loads below the last step, and Show me solves it @phone", as
   await expect(section).toHaveCount(0);
   await page.setViewportSize({ width: page.viewportSize()?.width ?? 0, height: 600 });
   await page.getByRole("list", { name: "Steps" }).getByRole("link").last().click();
-  await expect(section).toContainText("Stall broker 2");
+  await expect(section).toContainText("Lose acknowledged records");
   await expect(broker(section, 1)).toHaveCount(0);
-  const progress = () => page.evaluate(() => localStorage.getItem("highwater.lessons"));
-  const before = await progress();
 
   await section.getByRole("heading").evaluate((heading) => heading.scrollIntoView());
   await expect(button(player(section), "Play")).toBeInViewport({ ratio: 1 });
   await button(section, "Show me").click();
-  const tiles = section.getByRole("status", { name: "Verdict" });
-  await expect(tiles).toBeInViewport();
+  const answer = section.getByRole("status", { name: "Verdict" });
+  await expect(answer).toBeInViewport();
   await section.getByLabel("Speed").selectOption("8");
   await clock.advance(5_000);
-  await expect(tiles).toContainText("records lost");
+  await expect(answer).toContainText("records lost");
   await expect(section.getByText("Still to do: switch acks to all")).toBeInViewport();
   await section.getByRole("radio", { name: "all" }).check();
-  await expect(tiles).toContainText("no loss");
-  await expect(tiles).toContainText("before, with acks=1: 9 records lost");
+  await expect(answer).toContainText("No loss");
+  await expect(answer).toContainText(/With acks=all, .* had no ack yet/);
 
   await button(player(section), "Skip to the end").click();
-  await expect(tiles).toContainText("before, with acks=1: 9 records lost");
   await expect(section).toContainText("those records were acknowledged, and are now lost");
   await pageFits(page);
   await expectAccessible(page);
-  expect(await progress()).toBe(before);
+
+  await button(section, "Full verdict").click();
+  await expect(page.getByRole("dialog", { name: "Full verdict" })).toContainText("before, with acks=1: 9 records lost");
+  await page.keyboard.press("Escape");
+  await expect(button(section, "Full verdict")).toBeFocused();
+});
+
+test("an embedded lesson's experiment is the one-screen figure", async ({ page, site }) => {
+  await site.visit(`<iframe title="Lesson" width="700" height="860" src="${site.at("lessons/en/acks-on-one-script/?embed=1")}"></iframe>`);
+  const lesson = page.frameLocator("iframe");
+  await lesson.locator("html[data-app=ready]").waitFor();
+  await lesson.getByRole("list", { name: "Steps" }).getByRole("link").last().click();
+  const section = lesson.getByRole("region", { name: /^Experiment/ });
+  await section.getByRole("heading").evaluate((heading) => heading.scrollIntoView());
+  await expect(section.getByRole("status", { name: "Verdict" })).toContainText("Fewest copies at an ack");
+  expect((await section.boundingBox())?.height).toBeLessThan(1000);
 });
 
 test.describe("without scripts", () => {

@@ -6,7 +6,7 @@ import { button, seconds } from "../helpers/lab";
 import { expect, open, test } from "../helpers/page";
 
 interface Task {
-  /** Each click's button and broker. Words in between are awaited in the answer. */
+  /** Each click's button and broker. Words in between are awaited in the answer or the next goal. */
   steps: (string | [string, number])[];
   /** The toggle and the value of the task's flip. */
   flip?: [string, string];
@@ -18,11 +18,11 @@ const TASKS: Record<string, Task> = {
   "acks-on-one-script": { steps: [["Stall", 2], "nothing new for", ["Crash", 1]], flip: ["acks", "all"] },
   "min-isr-is-a-threshold": { steps: [["Shut down", 3], ["Shut down", 2]], flip: ["min.insync.replicas", "1"] },
   "unclean-election": {
-    steps: [["Shut down", 2], ["Shut down", 3], "1 of 3", ["Crash", 1], ["Restart", 2], "records lost", ["Restart", 1]],
+    steps: [["Shut down", 2], ["Shut down", 3], "crash broker 1", ["Crash", 1], ["Restart", 2], "records lost", ["Restart", 1]],
     flip: ["Unclean election", "off"],
   },
   "in-sync-by-time": { steps: [["Stall", 3]] },
-  "how-long-is-a-failover": { steps: [["Shut down", 1], "Broker 2 leads", ["Crash", 2]] },
+  "how-long-is-a-failover": { steps: [["Shut down", 1], "crash the new leader", ["Crash", 2]] },
   "eligible-leader-replicas": {
     steps: [["Shut down", 2], ["Shut down", 3], ["Crash", 1], ["Restart", 2], ["Restart", 3]],
     flip: ["ELR", "off"],
@@ -67,17 +67,20 @@ for (const viewport of [{ width: 1366, height: 650 }, { width: 390, height: 664 
       test(`the experiment of ${slug} ends after its task`, async ({ page, clock }) => {
         test.slow();
         const section = await openExperiment(page, slug);
-        const progress = () => page.evaluate(() => localStorage.getItem("highwater.lessons"));
-        const saved = await progress();
         const result = section.getByRole("group").filter({ hasText: "What it shows" });
         const play = button(section, "Play");
         expect(await isReachable(play), "Play").toBe(true);
+        await expect(section.getByRole("list").first()).toBeInViewport({ ratio: 1 });
         await section.getByLabel("Speed").selectOption(String(SPEED));
         await play.click();
+        for (const broker of await section.getByRole("group", { name: /^Broker \d$/ }).all()) {
+          await expect(broker).toBeInViewport({ ratio: 1 });
+        }
+        if (!isPhone) await expect(section.getByRole("list").first()).toBeInViewport({ ratio: 1 });
 
         for (const step of steps) {
           if (typeof step === "string") {
-            await playUntil(clock, section.getByRole("status", { name: "Verdict" }).filter({ hasText: step }));
+            await playUntil(clock, section.getByRole("status").filter({ hasText: step }).first());
             continue;
           }
           await playFor(clock, BETWEEN_CLICKS);
@@ -95,11 +98,13 @@ for (const viewport of [{ width: 1366, height: 650 }, { width: 390, height: 664 
           const toggle = section.getByRole("radiogroup", { name: flip[0], exact: true });
           expect(await isReachable(toggle), flip[0]).toBe(true);
           await toggle.getByRole("radio", { name: flip[1] }).check();
+          const reply = section.getByRole("status", { name: "Verdict" }).getByText(/^With(out)? /);
+          await expect(reply).toContainText(new RegExp(flip[0], "i"));
+          await expect(reply).toBeInViewport({ ratio: 1 });
           await button(section, "Read the result").click();
         }
         await expect(result.getByRole("paragraph").first()).toBeInViewport();
         await expect(section.getByText("The experiment is done.")).toHaveCount(1);
-        expect(await progress()).toBe(saved);
       });
     }
   });
