@@ -6,7 +6,7 @@
 use std::sync::OnceLock;
 
 use highwater_core::kafka::ids::BrokerId;
-use highwater_i18n::{CatalogueError, Locale, Text, say};
+use highwater_i18n::{CatalogueError, Locale, RecordOffsets, Text, say};
 use js_sys::Promise;
 use leptos::prelude::*;
 use wasm_bindgen::JsCast;
@@ -15,7 +15,9 @@ use wasm_bindgen_futures::JsFuture;
 use crate::browser::fetch::{self, FetchError};
 use crate::browser::{assets, root};
 
-static CATALOGUES: [OnceLock<Text>; Locale::ALL.len()] = [const { OnceLock::new() }; _];
+/// The page's one [`Text`] for each language that has loaded.
+static TEXTS: [OnceLock<Text>; Locale::ALL.len()] = [const { OnceLock::new() }; _];
+static BROKER_NAMES: OnceLock<Vec<(BrokerId, String)>> = OnceLock::new();
 
 #[derive(Debug, thiserror::Error)]
 pub enum LanguageLoadError {
@@ -26,8 +28,20 @@ pub enum LanguageLoadError {
     Catalogue(#[from] CatalogueError),
 }
 
+/// Replaces those brokers' ids in every message of the page.
+///
+/// # Panics
+/// If a language has already loaded. Views keep their `Text`, so it cannot change afterwards.
+pub fn name_brokers(names: Vec<(BrokerId, String)>) {
+    assert!(BROKER_NAMES.set(names).is_ok(), "a language has loaded");
+}
+
+fn with_page_names(text: &Text) -> Text {
+    text.with_broker_names(BROKER_NAMES.get_or_init(Vec::new))
+}
+
 fn english() -> &'static Text {
-    CATALOGUES[Locale::En as usize].get_or_init(Text::english)
+    TEXTS[Locale::En as usize].get_or_init(|| with_page_names(&Text::english()))
 }
 
 /// Loads the messages of a language without switching to it.
@@ -36,7 +50,7 @@ pub async fn load(locale: Locale) -> Result<&'static Text, LanguageLoadError> {
         return Ok(english());
     }
 
-    let cached = &CATALOGUES[locale as usize];
+    let cached = &TEXTS[locale as usize];
     if let Some(text) = cached.get() {
         return Ok(text);
     }
@@ -47,7 +61,7 @@ pub async fn load(locale: Locale) -> Result<&'static Text, LanguageLoadError> {
         None => fetch::text(&assets::path(&name)).await?,
     };
     let text = Text::read(locale, file)?;
-    Ok(cached.get_or_init(|| text))
+    Ok(cached.get_or_init(|| with_page_names(&text)))
 }
 
 /// The language file that the boot script requested together with the wasm.
@@ -64,7 +78,6 @@ async fn preloaded(name: &str) -> Option<String> {
 pub struct Language {
     text: RwSignal<&'static Text>,
     requested: StoredValue<Locale>,
-    broker_names: StoredValue<Vec<(BrokerId, String)>>,
     error: RwSignal<Option<String>>,
 }
 
@@ -80,7 +93,6 @@ impl Language {
         Language {
             text: RwSignal::new(text),
             requested: StoredValue::new(text.locale()),
-            broker_names: StoredValue::default(),
             error: RwSignal::new(None),
         }
     }
@@ -88,23 +100,6 @@ impl Language {
     /// The current messages. Reactive.
     pub fn text(self) -> &'static Text {
         self.text.get()
-    }
-
-    /// Replaces those brokers' ids in every message, in this language and in any later one.
-    pub fn name_brokers(self, names: &[(BrokerId, String)]) {
-        self.broker_names.set_value(names.to_vec());
-        self.show(self.text.get_untracked());
-    }
-
-    fn show(self, text: &'static Text) {
-        let names = self.broker_names.read_value();
-        // Views keep their `Text` for good. This leaks only the names, because the messages are
-        // shared.
-        self.text.set(if names.is_empty() {
-            text
-        } else {
-            Box::leak(Box::new(text.with_broker_names(&names)))
-        });
     }
 
     /// Why the last switch failed, if it did. Reactive.
@@ -125,7 +120,7 @@ impl Language {
             Ok(text) => {
                 self.error.set(None);
                 if current.locale() != locale {
-                    self.show(text);
+                    self.text.set(text);
                 }
             }
             Err(error) => self.error.set(Some(say!(
@@ -146,6 +141,14 @@ pub fn use_language() -> Language {
 /// The current messages, for `say!`.
 pub fn use_text() -> &'static Text {
     use_language().text.get_untracked()
+}
+
+/// Like [`use_text`], for a view that names the records of a run. A widget may call them by their
+/// offsets, which change with the reader's settings, so it provides those as context.
+pub fn use_run_text() -> Signal<Text> {
+    let text = use_text();
+    let offsets = use_context::<Memo<Option<RecordOffsets>>>();
+    Signal::derive(move || text.with_record_offsets(offsets.get().flatten()))
 }
 
 /// Rebuilds its children when the language changes.

@@ -2,10 +2,11 @@
 
 #[cfg(target_arch = "wasm32")]
 fn main() {
-    use highwater::app;
     use highwater::pages::embed::{EmbedPage, Widget};
+    use highwater::{app, i18n};
     use leptos::prelude::*;
 
+    i18n::name_brokers(Widget::broker_names());
     app::start(async |language| {
         let widget = Widget::load().await;
         app::mount("app", language, move || view! { <EmbedPage widget /> });

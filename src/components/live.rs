@@ -12,7 +12,7 @@ use leptos::prelude::*;
 use super::playback::SkipToEnd;
 use super::playback::caption::name_differing_runs;
 use crate::browser::fit::{fold_last, shrink_to_fit, unfold_all};
-use crate::i18n::use_text;
+use crate::i18n::{use_run_text, use_text};
 use crate::store::{Lab, use_lab};
 
 /// The words under the tiles, for one run.
@@ -40,13 +40,14 @@ fn causes_of_runs(lab: Lab, describe: impl Fn(Side) -> Cause) -> Vec<CauseOfRun>
 /// `suggests_fault`, live play also says what to try until the first fault.
 pub fn use_causes(suggests_fault: bool) -> Memo<Vec<CauseOfRun>> {
     let lab = use_lab();
-    let text = use_text();
+    let text = use_run_text();
 
     let of_whole_run = move |side| Cause {
-        words: short_cause(text, lab.result(side).answer()),
+        words: short_cause(&text.get(), lab.result(side).answer()),
         is_counting: false,
     };
     let of_present = move |side, now| {
+        let text = &text.get();
         let result = lab.result(side);
         let present = Present::new(text, &result, now);
         let suggestion =
@@ -64,6 +65,7 @@ pub fn use_causes(suggests_fault: bool) -> Memo<Vec<CauseOfRun>> {
     // A memo, so that screen readers hear the line only when its words change.
     Memo::new(move |_| {
         let present = lab.present.get();
+        let text = &text.get();
         let reply = lab.with_content(|session| session.flip_reply(text));
         if !reply.is_empty() {
             let reply = Cause {
@@ -144,12 +146,13 @@ pub fn AnswerLater() -> impl IntoView {
 #[component]
 pub fn Announcements() -> impl IntoView {
     let lab = use_lab();
-    let text = use_text();
+    let text = use_run_text();
 
     // Each line is a memo in its own element, so that only a changed line is read out.
     let line = move |part: Option<Part>| {
         let words = Memo::new(move |_| {
             let now = lab.present.get()?;
+            let text = &text.get();
             let describe = |side| {
                 let result = lab.result(side);
                 let present = Present::new(text, &result, now);

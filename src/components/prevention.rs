@@ -10,7 +10,7 @@ use leptos::prelude::*;
 
 use super::remark::UNDO_BUTTON_ID;
 use crate::browser::focus;
-use crate::i18n::use_text;
+use crate::i18n::{use_run_text, use_text};
 use crate::store::{Lab, use_lab};
 
 /// The "Prevented by" line, which lists setting changes that would have avoided the run's
@@ -24,7 +24,7 @@ pub fn PreventedByLine(
     limit: usize,
 ) -> impl IntoView {
     let lab = use_lab();
-    let text = use_text();
+    let text = use_run_text();
 
     let is_allowed = lab.select(|session| {
         session.until().is_none() && session.compared().is_none() && !session.is_live()
@@ -37,11 +37,11 @@ pub fn PreventedByLine(
     let lines = move || match (found.get(), problem.get()) {
         (Some(mut found), _) => {
             found.remedies.truncate(limit);
-            let lines = prevention::remedy_lines(text, &found).into_iter();
+            let lines = prevention::remedy_lines(&text.get(), &found).into_iter();
             lines.map(remedy_line).collect_view().into_any()
         }
         (None, problem) => problem
-            .map(|problem| view! { <b>{prevention::safeguards_heading(text, &problem)}</b> })
+            .map(|problem| view! { <b>{prevention::safeguards_heading(&text.get(), &problem)}</b> })
             .into_any(),
     };
 
@@ -116,7 +116,7 @@ fn RemedyItem(remedy: Remedy) -> impl IntoView {
     let lab = use_lab();
     let text = use_text();
     let label = prevention::describe_remedy_settings(text, &remedy);
-    let costs = prevention::side_effects_note(text, &remedy);
+    let costs = prevention::side_effects_note(&use_run_text().get_untracked(), &remedy);
 
     let change = remedy.change;
     let title = say!(

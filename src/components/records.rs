@@ -3,13 +3,13 @@
 use std::sync::Arc;
 
 use highwater_diagram::side::Side;
-use highwater_i18n::arg::{millis, record_range};
+use highwater_i18n::arg::millis;
 use highwater_i18n::say;
 use highwater_lab::record_table::{COLUMNS, cells, remarks};
 use highwater_lab::session::{Command, RunResult};
 use leptos::prelude::*;
 
-use crate::i18n::use_text;
+use crate::i18n::{use_run_text, use_text};
 use crate::store::use_lab;
 
 const PAGE_SIZE: usize = 100;
@@ -95,6 +95,7 @@ fn RecordRow(
 ) -> impl IntoView {
     let lab = use_lab();
     let text = use_text();
+    let run_text = use_run_text();
     let record = result.verdict.records[index].clone();
     let number = record.record;
     let selected = move || lab.selected.get() == Some(number);
@@ -138,7 +139,7 @@ fn RecordRow(
                     aria-pressed=move || selected().to_string()
                     on:click=move |_| lab.dispatch(Command::Select((!selected()).then_some(number)))
                 >
-                    {record_range(number, 1)}
+                    {move || run_text.get().record_name(number)}
                 </button>
                 // Repeat "lost" in the row's heading, because a narrow screen scrolls the Lost
                 // column out of view.

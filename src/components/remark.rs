@@ -8,7 +8,7 @@ use highwater_lab::session::Command;
 use leptos::prelude::*;
 
 use crate::browser::assets;
-use crate::i18n::use_text;
+use crate::i18n::{use_run_text, use_text};
 use crate::route::{Route, use_route};
 use crate::store::use_lab;
 
@@ -21,22 +21,24 @@ pub const UNDO_BUTTON_ID: &str = "undo-change";
 #[component]
 pub fn SettingChangeRemark() -> impl IntoView {
     let lab = use_lab();
-    let text = use_text();
+    let text = use_run_text();
     let reply = lab.select(|session| session.reply().clone());
 
     let words = move |remark| match remark {
         ChangeRemark::Prevented(problem, costs) => view! {
-            {prevention::describe_prevented_problem(text, &problem, &costs)}" "
+            {prevention::describe_prevented_problem(&text.get(), &problem, &costs)}" "
             <UndoLink />
         }
         .into_any(),
-        ChangeRemark::Record(change) => prevention::describe_record_change(text, change).into_any(),
+        ChangeRemark::Record(change) => {
+            prevention::describe_record_change(&text.get(), change).into_any()
+        }
         ChangeRemark::NoEffect(no_effect) => view! { <NoEffectNote no_effect /> }.into_any(),
     };
     move || {
         let ChangeReply { loss, remark } = reply.get();
         let has_words = loss.is_some() || remark.is_some();
-        let loss = loss.map(|loss| view! { <b>{loss.describe(text)}</b>" " });
+        let loss = loss.map(|loss| view! { <b>{loss.describe(&text.get())}</b>" " });
         has_words.then(|| view! { <p class="verdict-note">{loss}{remark.map(words)}</p> })
     }
 }

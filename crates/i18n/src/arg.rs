@@ -106,7 +106,7 @@ pub fn millis(time: Millis) -> String {
     }
 }
 
-/// Records as `m3` or `m5–m9`.
+/// Records as `m3` or `m5–m9`, whatever a figure calls them. Sentences use [`Text::record_range`].
 pub fn record_range(first: u64, count: u64) -> String {
     range("m", first, first.saturating_add(count.saturating_sub(1)))
 }
@@ -134,14 +134,13 @@ fn consecutive_runs(numbers: impl Iterator<Item = u64>) -> Vec<(u64, u64)> {
 /// Lists ascending record numbers briefly: `m3 and m4`, `m3–m9`, or `m1, m3 and 5 more`. Those that
 /// `text` knows by offset come first, as `#5–7`.
 pub fn record_names(text: &Text, numbers: &[u64]) -> String {
-    let offset_of = |number: &u64| text.names.record_offsets.get(number);
+    let offset_of = |number: &u64| text.names.record_offsets.as_ref()?.get(number);
     let mut offsets: Vec<u64> = numbers
         .iter()
         .filter_map(offset_of)
         .map(|it| it.0)
         .collect();
     offsets.sort();
-    offsets.dedup();
     let named = numbers.iter().copied().filter(|it| offset_of(it).is_none());
 
     // Each piece is a name and its number of records. A pair is "m3 and m4", and not a range.
@@ -193,12 +192,10 @@ impl Arg<'_> {
             Arg::Millis(time) => millis(*time),
             Arg::Set(brokers) => set(text, brokers),
             Arg::Brokers(brokers) => list(text, broker_names(text, brokers.iter().copied())),
-            Arg::Records { first, count } if text.names.record_offsets.is_empty() => {
-                record_range(*first, *count)
-            }
-            Arg::Records { first, count } => {
+            Arg::Records { first, count } if text.has_record_offsets() => {
                 record_names(text, &(*first..first + count).collect::<Vec<_>>())
             }
+            Arg::Records { first, count } => record_range(*first, *count),
             Arg::RecordList(numbers) => record_names(text, numbers),
             Arg::Offsets { from, end } => range("", from.0, end.0.saturating_sub(1)),
             Arg::Node(node) => match node {

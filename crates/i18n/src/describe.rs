@@ -5,7 +5,6 @@ use highwater_core::kafka::event::Outcome;
 use highwater_core::sim::impact::{Delivery, Write};
 use highwater_core::sim::{Impact, RecordVerdict};
 
-use super::arg::record_range;
 use super::because::value;
 
 use crate::{Key, Text, say};
@@ -23,7 +22,7 @@ pub fn config_value(text: &Text, of: &Value) -> String {
 pub fn record_line(text: &Text, record: &RecordVerdict, impact: &Impact) -> String {
     let facts = record_facts(text, record, impact);
     let facts = text.join(Key::ListMore, &mut facts.into_iter());
-    let records = record_range(record.record, 1);
+    let records = text.record_name(record.record);
     say!(text, RecordLine, records, facts)
 }
 

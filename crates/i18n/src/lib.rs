@@ -39,12 +39,14 @@ pub use arg::Arg;
 pub use catalogue::{Catalogue, CatalogueError};
 pub use keys::Key;
 pub use locale::Locale;
+pub use names::RecordOffsets;
 
 use keys::slot;
 use names::Names;
 use template::{Form, Piece};
 
-/// A language with its messages. A clone shares them.
+/// A handle that formats messages. It pairs a language's [`Catalogue`] with the names that a figure
+/// gives its brokers and records. A clone shares both.
 #[derive(Clone, Debug)]
 pub struct Text {
     locale: Locale,

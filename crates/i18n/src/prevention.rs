@@ -10,7 +10,7 @@ use highwater_summary::prevention::{
 use highwater_summary::setting_names::{ELR, RETRIES, UNCLEAN};
 use highwater_summary::trial::RecordChange;
 
-use crate::arg::{Arg, list, record_range};
+use crate::arg::{Arg, list};
 use crate::impact::duration;
 use crate::{Key, Text, kafka_names, say};
 
@@ -268,10 +268,10 @@ pub fn describe_costs<'a>(text: &Text, costs: impl IntoIterator<Item = &'a Chang
 pub fn describe_record_change(text: &Text, change: RecordChange) -> String {
     match change {
         RecordChange::Outcome(record) => {
-            say!(text, RemarkOutcome, record = record_range(record, 1))
+            say!(text, RemarkOutcome, record = text.record_name(record))
         }
         RecordChange::Ack(record, times) | RecordChange::Hidden(record, times) => {
-            let record = record_range(record, 1);
+            let record = text.record_name(record);
             let time = describe_duration_change(text, times);
             match change {
                 RecordChange::Ack(..) => say!(text, RemarkAck, record, time),

@@ -5,7 +5,6 @@ use highwater_core::sim::impact::{Delivery, Wait};
 use highwater_core::sim::verdict::Since;
 use highwater_core::sim::{Impact, Instant, RecordVerdict, Run};
 
-use crate::arg::record_range;
 use crate::describe::describe_send_result;
 use crate::impact::blocker;
 use crate::{Text, say};
@@ -24,7 +23,7 @@ pub fn explain_record_wait(
         |since: Option<Since>| since.is_some_and(|since| (since.event.0 as usize) < happened);
     let is_over = |wait: &Wait| wait.end.is_some_and(|end| end <= instant.at);
 
-    let record = record_range(verdict.record, 1);
+    let record = text.record_name(verdict.record);
     let fact = |facts: String| {
         let sentence = say!(text, RecordLine, records = record.clone(), facts);
         say!(text, FullStop, sentence)

@@ -53,7 +53,7 @@ impl Export {
             return Export::of_running_cluster(session, text, options);
         }
 
-        let text = &text.with_broker_names(&options.figure.broker_names);
+        let text = &options.figure.named_text(text, session);
         let mut session = session.whole_run();
         // As in a widget, draw timelines instead of the Messages view while a prediction question
         // is unanswered.

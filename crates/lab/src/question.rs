@@ -20,7 +20,7 @@ const MAX_RECORDS: usize = 12;
 pub enum Mode {
     /// Pick exactly one choice.
     One,
-    /// Pick any number of choices, or none.
+    /// Pick any number of choices, or [none of them](Question::none_pick).
     Many,
     /// Put all choices in order.
     Order,
@@ -106,7 +106,7 @@ impl Question {
         let records = &result.verdict.records;
         let offered = 0..records.len().min(MAX_RECORDS);
         let choice = |record: &RecordVerdict| Choice {
-            label: format!("m{}", record.record),
+            label: text.record_name(record.record),
             reason: record_line(text, record, &result.impact),
         };
         Question {
@@ -131,6 +131,37 @@ impl Question {
             picks.rotate_left(count / 2);
         }
         picks
+    }
+
+    /// The pick that stands for "none of them" in the form of a [`Mode::Many`] question. It follows
+    /// the choices. An answer never has it: there, "none of them" is an empty list.
+    pub fn none_pick(&self) -> Option<usize> {
+        (self.mode == Mode::Many).then_some(self.choices.len())
+    }
+
+    /// Checks or unchecks the choice at `index` in a form's `picks`. A radio button replaces the
+    /// selection, and "none of them" excludes every other checkbox.
+    pub fn pick(&self, picks: &mut Vec<usize>, index: usize, is_checked: bool) {
+        let combines = |pick: usize| self.none_pick().is_some_and(|none| pick != none);
+        picks.retain(|&other| other != index && combines(other) && combines(index));
+        picks.extend(is_checked.then_some(index));
+    }
+
+    /// The answer that a form's `picks` give. `None` if it is incomplete, as an empty form is.
+    pub fn answer_of(&self, picks: &[usize]) -> Option<Vec<usize>> {
+        match picks {
+            [] => None,
+            [only] if Some(*only) == self.none_pick() => Some(Vec::new()),
+            _ => self.accepts(picks).then(|| picks.to_vec()),
+        }
+    }
+
+    /// The picks with which a form shows `answer`.
+    pub fn picks_of(&self, answer: &[usize]) -> Vec<usize> {
+        match self.none_pick() {
+            Some(none) if answer.is_empty() => vec![none],
+            _ => answer.to_vec(),
+        }
     }
 
     /// Whether `picks` is a complete answer, right or wrong.
@@ -225,6 +256,32 @@ mod tests {
         ] {
             assert!(!question(mode, &[0]).accepts(picks), "{mode:?} {picks:?}");
         }
+    }
+
+    #[test]
+    fn none_of_them_must_be_chosen_and_excludes_the_other_choices() {
+        let many = question(Mode::Many, &[]);
+        let none = many.none_pick().unwrap();
+        let mut picks = many.initial_picks();
+        assert_eq!(many.answer_of(&picks), None);
+
+        for (index, is_checked, answer) in [
+            (0, true, Some(vec![0])),
+            (2, true, Some(vec![0, 2])),
+            (none, true, Some(vec![])),
+            (none, false, None),
+            (none, true, Some(vec![])),
+            (1, true, Some(vec![1])),
+            (1, false, None),
+        ] {
+            many.pick(&mut picks, index, is_checked);
+            assert_eq!(many.answer_of(&picks), answer, "{index} {is_checked}");
+            if let Some(answer) = answer {
+                assert_eq!(many.picks_of(&answer), picks);
+            }
+        }
+        assert_eq!(many.answer_of(&[0, none]), None);
+        assert_eq!(question(Mode::One, &[0]).answer_of(&[none]), None);
     }
 
     #[test]

@@ -12,7 +12,7 @@ use highwater_lab::session::present::Present;
 use highwater_lab::session::{RunResult, Session};
 use leptos::prelude::*;
 
-use crate::i18n::use_text;
+use crate::i18n::{use_run_text, use_text};
 use crate::store::{Lab, use_lab};
 
 /// The time and the words that describe the scene or the event at the playhead.
@@ -44,8 +44,8 @@ pub fn CaptionView() -> impl IntoView {
 #[component]
 pub fn CaptionWords(caption: Memo<Caption>) -> impl IntoView {
     let lab = use_lab();
-    let text = use_text();
-    move || with_non_breaking_durations(&caption_text(text, lab, caption.get()))
+    let text = use_run_text();
+    move || with_non_breaking_durations(&caption_text(&text.get(), lab, caption.get()))
 }
 
 /// The `aria-live` of a caption. During playback, captions change faster than a screen reader can

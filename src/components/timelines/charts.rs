@@ -22,7 +22,7 @@ use super::RunTimelines;
 use super::run_choice::RunChoice;
 use crate::browser::fit::{fit, spare_height};
 use crate::browser::observe::use_width;
-use crate::i18n::use_text;
+use crate::i18n::{use_run_text, use_text};
 use crate::store::{shared_memo, use_lab};
 
 /// The width of the drawing in a static page, which scales it to fit.
@@ -37,7 +37,7 @@ fn use_charts(
     is_in_lab: bool,
 ) -> (RunTimelines, Memo<Arc<Charts>>) {
     let lab = use_lab();
-    let text = use_text();
+    let text = use_run_text();
     let timelines: RunTimelines = shared_memo(move || {
         let whole = timelines.get();
         match lab.present.get() {
@@ -50,6 +50,7 @@ fn use_charts(
     let charts = shared_memo(move || {
         let timelines = timelines.get();
         let options = options.get();
+        let text = &text.get();
         let build = match axis_end.get() {
             Some(_) => views::live_charts,
             None => views::charts_from_timelines,

@@ -8,18 +8,24 @@ use highwater_lab::session::describe;
 use leptos::prelude::*;
 
 use super::table::StepsState;
-use crate::i18n::use_text;
+use crate::i18n::{use_run_text, use_text};
 
 #[component]
 pub fn RowExplanation(table: StepsState, row: Arc<StepsRow>) -> impl IntoView {
     let text = use_text();
+    let run_text = use_run_text();
     let at = row.at;
     let sides = row.sides.len();
 
     let sentences = move || {
         let timelines = table.timelines.get();
         let sentences = table.lab.peek(|session| {
-            describe::explain_events_at(text, session, &timelines[..sides.min(timelines.len())], at)
+            describe::explain_events_at(
+                &run_text.get(),
+                session,
+                &timelines[..sides.min(timelines.len())],
+                at,
+            )
         });
         sentences
             .into_iter()

@@ -21,7 +21,7 @@ use leptos::prelude::*;
 use super::{RunTimelines, scroll};
 use crate::browser::observe::use_width;
 use crate::components::legend::Legend;
-use crate::i18n::use_text;
+use crate::i18n::{use_run_text, use_text};
 use crate::store::{Lab, shared_memo, use_lab};
 use fit::FoldedRows;
 use layout::RowLayout;
@@ -89,7 +89,7 @@ impl StoryState {
 /// Derives the story of the [`Lab`] in context. Only in live play does the playhead change it.
 fn use_story(timelines: RunTimelines, options: Memo<TimelineOptions>) -> Memo<Arc<Story>> {
     let lab = use_lab();
-    let text = use_text();
+    let text = use_run_text();
     let range = Memo::new(move |_| options.read().range);
     let parts = use_context::<Parts>().unwrap_or_default();
     let titles = use_context::<Memo<SceneTitles>>();
@@ -97,8 +97,9 @@ fn use_story(timelines: RunTimelines, options: Memo<TimelineOptions>) -> Memo<Ar
         let timelines = timelines.get();
         // The story depends on the session's time range, which `peek` does not track.
         let _ = range.get();
+        let text = text.get();
         let story = lab.peek(|session| {
-            views::story_from_timelines(text, session, &timelines, session.horizon(), parts)
+            views::story_from_timelines(&text, session, &timelines, session.horizon(), parts)
         });
         Arc::new(titles.get().unwrap_or_default().apply(story))
     })
@@ -149,6 +150,7 @@ pub fn StoryView(
     is_in_lab: bool,
 ) -> impl IntoView {
     let text = use_text();
+    let run_text = use_run_text();
     let scroller = NodeRef::<Div>::new();
     let state = StoryState::new(timelines, options, scroller, compact);
     let StoryState {
@@ -172,7 +174,11 @@ pub fn StoryView(
         Memo::new(move |_| RowLayout::new(&story.read(), options.read().panels, state.width.get()));
     let logs_title = Memo::new(move |_| story.read().logs_title.clone());
     let is_folded = move |index| state.folding.is_folded(index);
-    let entries = Memo::new(move |_| story.read().legend(text, state.panels.get(), &is_folded));
+    let entries = Memo::new(move |_| {
+        story
+            .read()
+            .legend(&run_text.get(), state.panels.get(), &is_folded)
+    });
     let legend = view! { <Legend entries is_main=true /> };
 
     view! {
@@ -186,7 +192,11 @@ pub fn StoryView(
             style=move || layout.get().style()
             node_ref=scroller
         >
-            <div role="table" aria-label=say!(text, StoryName)>
+            <div
+                role="table"
+                aria-label=say!(text, StoryName)
+                style=move || format!("--spare:{}px", state.folding.spare.get())
+            >
                 <div class="st-row st-head" role="row">
                     <div class="st-title" role="columnheader">
                         <span class="unseen">{say!(text, TimelineStory)}</span>

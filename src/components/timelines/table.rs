@@ -13,7 +13,7 @@ use leptos::html::Div;
 use leptos::prelude::*;
 
 use super::{RunTimelines, scroll};
-use crate::i18n::use_text;
+use crate::i18n::use_run_text;
 use crate::store::{Lab, shared_memo, use_lab};
 
 pub use window::ROW_HEIGHT;
@@ -46,10 +46,11 @@ pub struct StepsState {
 impl StepsState {
     pub fn new(timelines: RunTimelines, options: Memo<TimelineOptions>) -> StepsState {
         let lab = use_lab();
-        let text = use_text();
+        let text = use_run_text();
         let steps = shared_memo(move || {
             let timelines = timelines.get();
             let options = options.get();
+            let text = &text.get();
             Arc::new(lab.peek(|session| {
                 Steps::new(&views::sources(text, session, &timelines), &options, text)
             }))

@@ -12,7 +12,7 @@ use crate::components::live::AnswerLater;
 use crate::components::playback::caption::name_differing_runs;
 use crate::components::prevention::PreventedByLine;
 use crate::components::run_warnings::RunWarnings;
-use crate::i18n::use_text;
+use crate::i18n::use_run_text;
 use crate::store::use_lab;
 
 /// During live play, it has the tiles and the cause of the present.
@@ -23,11 +23,12 @@ pub fn FullVerdict(
     has_tiles: bool,
 ) -> impl IntoView {
     let lab = use_lab();
-    let text = use_text();
+    let text = use_run_text();
     let has_errors = lab.select(|session| !session.errors().is_empty());
 
     let present_cause = Memo::new(move |_| {
         let now = lab.present.get()?;
+        let text = &text.get();
         let cause = |side| Some(Present::new(text, &lab.result(side), now).cause());
         name_differing_runs(text, lab, cause).map(|it| with_non_breaking_durations(&it))
     });
@@ -49,9 +50,10 @@ pub fn FullVerdict(
 #[component]
 pub fn Findings() -> impl IntoView {
     let lab = use_lab();
-    let text = use_text();
+    let text = use_run_text();
 
     let verdict = move |side: Side| {
+        let text = &text.get();
         let headline = headline::full_verdict(text, lab.result(side).answer());
         let letter = lab.run_b.read().is_some().then_some(side.letter());
         view! {

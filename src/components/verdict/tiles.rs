@@ -7,7 +7,7 @@ use highwater_i18n::say;
 use highwater_lab::session::tiles::TileText;
 use leptos::prelude::*;
 
-use crate::i18n::use_text;
+use crate::i18n::{use_run_text, use_text};
 use crate::store::use_lab;
 
 #[component]
@@ -36,17 +36,17 @@ impl Tile {
     /// Derives the tile of `part`. With `shows_flip`, it also has its value before a flip.
     pub fn new(part: Part, shows_flip: bool) -> Tile {
         let lab = use_lab();
-        let text = use_text();
+        let text = use_run_text();
 
         let words = Memo::new(move |_| {
             let _ = lab.present.get();
-            lab.with_content(|session| session.tile(text, part))
+            lab.with_content(|session| session.tile(&text.get(), part))
         });
         let before_flip = Memo::new(move |_| {
             if !shows_flip {
                 return None;
             }
-            lab.with(|session| session.tile_before_flip(text, part))
+            lab.with(|session| session.tile_before_flip(&text.get(), part))
         });
         Tile { words, before_flip }
     }

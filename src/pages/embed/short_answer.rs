@@ -1,6 +1,5 @@
 //! A widget's `answer=short`: one result and one sentence, with the rest behind "Full verdict".
 
-use highwater_diagram::part::Parts;
 use highwater_lab::session::Session;
 use highwater_lab::short_answer::ShortAnswer;
 use leptos::prelude::*;
@@ -8,16 +7,16 @@ use leptos::prelude::*;
 use crate::components::verdict::Disclosure;
 use crate::components::verdict::full::FullVerdict;
 use crate::components::verdict::short::ShortVerdict;
-use crate::i18n::use_text;
+use crate::i18n::use_run_text;
 use crate::store::use_lab;
 
 #[component]
-pub fn FigureAnswer(parts: Parts) -> impl IntoView {
-    let text = use_text();
+pub fn FigureAnswer() -> impl IntoView {
+    let text = use_run_text();
     let is_revealed = use_lab().select(|session| session.until().is_none());
     let has_errors = use_lab().select(|session| !session.errors().is_empty());
     let is_open = RwSignal::new(false);
-    let answer = move |session: &Session| ShortAnswer::for_figure(text, session, parts);
+    let answer = move |session: &Session| ShortAnswer::for_figure(&text.get(), session);
 
     view! {
         <Show when=move || is_revealed.get()>

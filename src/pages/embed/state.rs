@@ -1,13 +1,14 @@
 //! The state of a widget, which outlives a change of language.
 
+use highwater_core::kafka::ids::BrokerId;
 use highwater_core::kafka::release::Release;
 use highwater_diagram::style::Theme;
-use highwater_i18n::Locale;
+use highwater_i18n::{Locale, Text};
 use highwater_lab::link::message::HostRequest;
-use highwater_lab::link::widget::Height;
+use highwater_lab::link::widget::{self, Height};
 use highwater_lab::question::Response;
 use highwater_lab::session::outcomes::Outcomes;
-use highwater_lab::session::widget::{Prompt, WidgetOptions};
+use highwater_lab::session::widget::{Prompt, WidgetOptions, missing_run_messages};
 use highwater_lab::session::{Command, Session, run_names};
 use leptos::prelude::*;
 use leptos::task::spawn_local;
@@ -42,6 +43,11 @@ pub struct Widget {
 }
 
 impl Widget {
+    /// The names that the page's query gives the brokers.
+    pub fn broker_names() -> Vec<(BrokerId, String)> {
+        widget::read(&root::query()).figure.broker_names
+    }
+
     /// Reads the page's query and fetches the recording that it names, if any.
     pub async fn load() -> Widget {
         let (session, mut options) = Session::of_widget(&location().search().unwrap_or_default());
@@ -95,6 +101,17 @@ impl Widget {
             lab.play_from_start();
         }
         self.play_outcome_on_answer();
+    }
+
+    /// The errors that leave the widget without its author's run, if any.
+    pub(super) fn missing_run_messages(self, text: &Text) -> Vec<String> {
+        let table = self.outcomes.read_value();
+        missing_run_messages(text, &self.options.read_value(), table.as_ref())
+    }
+
+    /// Whether the session holds the author's run, and not the default scenario in its place.
+    pub(super) fn has_run(self, text: &Text) -> bool {
+        self.load_error.read_value().is_none() && self.missing_run_messages(text).is_empty()
     }
 
     /// Whether the figure's settings differ from those that its author published. A table's never

@@ -3,7 +3,6 @@
 use std::ops::Range;
 
 use highwater_core::kafka::ids::{Millis, Offset};
-use highwater_i18n::arg::record_range;
 use highwater_i18n::{Text, say};
 
 use super::counts::Passage;
@@ -22,7 +21,7 @@ pub(super) fn send_row(
     form: Form,
     text: &Text,
 ) -> LabelledBar {
-    let records = record_range(send.records.first, send.records.count);
+    let records = text.record_range(send.records.first, send.records.count);
     let label = say!(
         text,
         TimelineDetail,

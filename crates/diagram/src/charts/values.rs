@@ -1,7 +1,6 @@
 //! The exact values at one time, which the page shows for the pointer or the playhead.
 
 use highwater_core::kafka::ids::Millis;
-use highwater_i18n::arg::record_range;
 use highwater_i18n::{Text, say};
 
 use super::lags::Lags;
@@ -68,7 +67,7 @@ fn describe_send(timeline: &Timeline, at: Millis, text: &Text) -> Vec<String> {
     ];
     values.dedup();
 
-    let records = record_range(send.records.first, send.records.count);
+    let records = text.record_range(send.records.first, send.records.count);
     let mut parts = vec![say!(
         text,
         TimelineDetail,

@@ -11,7 +11,7 @@ use highwater_core::kafka::ids::{BrokerId, Millis, Offset};
 use highwater_core::kafka::record::Payload;
 use highwater_core::sim::Run;
 use highwater_core::sim::impact::Blocker;
-use highwater_i18n::arg::{broker_list, record_range};
+use highwater_i18n::arg::broker_list;
 use highwater_i18n::because::Narrator;
 use highwater_i18n::impact::blocker;
 use highwater_i18n::{Arg, Text, say};
@@ -232,7 +232,7 @@ impl<'a> Labeller<'a> {
         let text = self.text;
         let names = mark
             .records
-            .map(|records| record_range(records.first, records.count))
+            .map(|records| text.record_range(records.first, records.count))
             .or_else(|| Some(offset_names(text, mark.initial.clone()?)));
         // Transaction markers have no names, nor do entries from before the run that never waited.
         let named = names.is_some();

@@ -76,10 +76,10 @@ impl Story {
                 Key::StoryKeyStaleHw,
             ),
             (has_cause, LegendSample::Cause, Key::StoryKeyCause),
-            if self.parts.has(FigurePart::Names) {
-                note(blocks().any(|block| block.is_initial), Key::StoryKeyOffsets)
-            } else {
+            if text.has_record_offsets() {
                 note(blocks().next().is_some(), Key::StoryKeyAllOffsets)
+            } else {
+                note(blocks().any(|block| block.is_initial), Key::StoryKeyOffsets)
             },
             note(
                 blocks().any(|block| block.epoch.is_some()),
@@ -88,7 +88,7 @@ impl Story {
             note(mentions(StoryTerm::Isr), Key::StoryKeyIsr),
             note(mentions(StoryTerm::Elr), Key::StoryKeyElr),
             note(
-                cells().any(|cell| !cell.offsets.is_empty()),
+                cells().any(|cell| !(cell.offsets.is_empty() && cell.reported_leo.is_empty())),
                 Key::StoryKeyLeo,
             ),
         ];

@@ -42,7 +42,7 @@ pub fn draw(
         Some(question) => Figure::paragraph(TextStyle::TITLE, &question.wording(text), width),
         None => match figure.answer {
             AnswerLength::Full => sections.outcomes(),
-            AnswerLength::Short => sections.short_answer(figure.parts),
+            AnswerLength::Short => sections.short_answer(),
             AnswerLength::Off => Figure::default(),
         },
     }];
@@ -88,6 +88,11 @@ impl<'a> Sections<'a> {
         }
     }
 
+    /// The cluster and Messages views print offsets as numbers, so `#6` would only repeat them.
+    fn text_with_own_names(&self) -> Text {
+        self.text.with_record_offsets(None)
+    }
+
     fn outcomes(&self) -> Figure {
         let Sections { session, text, .. } = *self;
         // The reply about run B takes the place of both causes.
@@ -99,7 +104,7 @@ impl<'a> Sections<'a> {
         Figure::column(6, [self.arrange_runs(summaries.collect()), reply])
     }
 
-    fn short_answer(&self, parts: Parts) -> Figure {
+    fn short_answer(&self) -> Figure {
         let Sections {
             session,
             text,
@@ -108,7 +113,7 @@ impl<'a> Sections<'a> {
         } = *self;
         let ShortAnswer {
             results, reason, ..
-        } = ShortAnswer::for_figure(text, session, parts);
+        } = ShortAnswer::for_figure(text, session);
         let cause = text.sentences(reason);
 
         let mut blocks = Vec::new();
@@ -134,12 +139,8 @@ impl<'a> Sections<'a> {
             say!(self.text, ClusterAt, time = millis(playhead.at))
         };
 
-        let Sections {
-            session,
-            text,
-            run_width: width,
-            ..
-        } = *self;
+        let (session, width) = (self.session, self.run_width);
+        let text = &self.text_with_own_names();
         let parts = views::cluster_parts(session, figure.parts);
         let shows_messages = session.shows_messages_in_transit();
 
@@ -170,10 +171,11 @@ impl<'a> Sections<'a> {
     }
 
     fn messages(&mut self, parts: Parts) -> Figure {
+        let text = &self.text_with_own_names();
         let mut drawings = Vec::new();
         for side in Side::of_runs(self.session.runs().count()) {
             let (drawing, description) =
-                messages::draw(self.text, self.session, side, parts, self.run_width);
+                messages::draw(text, self.session, side, parts, self.run_width);
             drawings.push(drawing);
             if side == Side::A {
                 self.descriptions.push(description);

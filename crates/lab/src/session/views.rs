@@ -3,7 +3,7 @@
 use highwater_core::sim::Instant;
 use highwater_diagram::charts::Charts;
 use highwater_diagram::messages::Layout;
-use highwater_diagram::part::Parts;
+use highwater_diagram::part::{FigurePart, Parts};
 use highwater_diagram::side::Side;
 use highwater_diagram::steps::Steps;
 use highwater_diagram::story::{Story, StorySource};
@@ -13,6 +13,7 @@ use highwater_i18n::Text;
 
 use super::run_names::run_name;
 use super::state::Session;
+use crate::figure::names::unique_offsets;
 
 /// The session's timeline view: Story, Steps or Charts. The default is Charts if run A has many
 /// sends, and otherwise Story.
@@ -156,8 +157,11 @@ pub fn lab_charts(
 }
 
 /// Adapts `parts` to the space in a figure's cluster view. An A/B comparison, for example, has no
-/// room for the tree layout.
+/// room for the tree layout. Records keep their names if offsets would not tell them apart.
 pub fn cluster_parts(session: &Session, mut parts: Parts) -> Parts {
+    if !parts.has(FigurePart::Names) && unique_offsets(session).is_none() {
+        parts.set(FigurePart::Names, true);
+    }
     parts.tree &= session.compared().is_none();
     if parts.tree {
         parts.with_tree_layout(session.scenario().all_replicas().len())

@@ -55,7 +55,7 @@ impl Embed {
     /// or a description of it.
     fn summarize(&self, session: &Session, text: &Text) -> Vec<String> {
         let (run, options, outcomes) = self.preview_widget(session);
-        let text = &text.with_broker_names(&options.figure.broker_names);
+        let text = &options.figure.named_text(text, &run);
         if let Some(outcomes) = outcomes {
             let parts = options.figure.parts;
             let settings =
@@ -79,7 +79,7 @@ impl Embed {
         let mut answers: Vec<Vec<String>> = if options.figure.answer == AnswerLength::Short {
             let ShortAnswer {
                 results, reason, ..
-            } = ShortAnswer::for_figure(text, &run, options.figure.parts);
+            } = ShortAnswer::for_figure(text, &run);
             results
                 .into_iter()
                 .map(|(words, _)| [words].into_iter().chain(reason.clone()).collect())

@@ -7,24 +7,31 @@ use highwater_core::scenario::time;
 use highwater_core::sim::Instant;
 use highwater_diagram::part::FigurePart;
 use highwater_summary::answer::Data;
-use highwater_summary::scenes::{Opening, Scene};
+use highwater_summary::scenes::{FetchRows, Opening, Scene};
 
+use crate::figure::names::unique_offsets;
 use crate::figure::{AnswerLength, FigureSpec};
-use crate::link::{self, Content};
+use crate::link::Content;
 use crate::session::{RunResult, Session};
 
 pub fn is_worked_example(session: &Session) -> bool {
     let scenario = session.scenario();
     (scenario.start.is_some() || is_manual(session))
         && !scenario.has_traffic()
-        && matches!(
-            link::read(&session.link(None)).view.content,
-            Content::Script(_)
-        )
+        && matches!(session.link_view(None).content, Content::Script(_))
 }
 
 fn is_manual(session: &Session) -> bool {
     session.scenario().settings.fetch_mode == FetchMode::Manual
+}
+
+/// An author who makes each fetch by hand wants to show each.
+pub fn default_fetch_rows(session: &Session) -> FetchRows {
+    if is_manual(session) {
+        FetchRows::Each
+    } else {
+        FetchRows::Merged
+    }
 }
 
 /// Makes a figure of Story the still figure of a textbook.
@@ -39,7 +46,8 @@ pub fn apply(figure: &mut FigureSpec, session: &Session) {
     figure.parts = figure
         .parts
         .without([FigurePart::Lateness, FigurePart::Player]);
-    figure.parts.set(FigurePart::Names, !has_records);
+    let uses_offsets = has_records && unique_offsets(session).is_some();
+    figure.parts.set(FigurePart::Names, !uses_offsets);
     // The script's pacing would read as Kafka's latency.
     figure.parts.set(FigurePart::Times, !is_manual(session));
     if !is_harmed {

@@ -16,7 +16,7 @@ use super::slider::{ChartSlider, use_values};
 use super::{VerticalLines, accessible_label, use_charts};
 use crate::browser::observe::use_size;
 use crate::components::timelines::{RunTimelines, use_timelines};
-use crate::i18n::use_text;
+use crate::i18n::{use_run_text, use_text};
 use crate::store::use_lab;
 
 /// Draws `panels` for run A and any run B.
@@ -113,11 +113,16 @@ fn ChartImage(input: ChartInput) -> impl IntoView {
         ..
     } = input;
     let text = use_text();
+    let run_text = use_run_text();
     let upper_labels = Memo::new(move |_| drawing.read().upper_labels());
     let time_labels = Memo::new(move |_| drawing.read().bottom_labels_beside(None));
     let playhead = Memo::new(move |_| charts.read().mark_at(lab.playhead.get().at));
     let label = Memo::new(move |_| accessible_label(text, &charts.get(), side, lab.playing.get()));
-    let values = Memo::new(move |_| pointer.get().map(|pointer| input.values_at(pointer, text)));
+    let values = Memo::new(move |_| {
+        pointer
+            .get()
+            .map(|pointer| input.values_at(pointer, &run_text.get()))
+    });
 
     view! {
         <div

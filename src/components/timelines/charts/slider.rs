@@ -5,7 +5,7 @@ use leptos::prelude::*;
 
 use super::input::{ChartInput, Pointer};
 use super::{VerticalLines, accessible_label};
-use crate::i18n::use_text;
+use crate::i18n::{use_run_text, use_text};
 use crate::store::Lab;
 
 /// Whether live play runs. Values that change ten times a second can be neither read nor listened
@@ -16,14 +16,14 @@ fn use_is_running(lab: Lab) -> Memo<bool> {
 
 /// The line of values at the pointer, or else at the playhead.
 pub fn use_values(input: ChartInput) -> Memo<String> {
-    let text = use_text();
+    let text = use_run_text();
     let is_running = use_is_running(input.lab);
     Memo::new(move |_| match input.pointer.get() {
-        Some(pointer) => input.values_at(pointer, text),
+        Some(pointer) => input.values_at(pointer, &text.get()),
         None if is_running.get() => String::new(),
         None => {
             let at = input.lab.playhead.get().at;
-            input.values_at(Pointer { at, panel: None }, text)
+            input.values_at(Pointer { at, panel: None }, &text.get())
         }
     })
 }

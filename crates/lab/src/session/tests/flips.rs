@@ -1,7 +1,6 @@
 //! The reply to a flip, and the short answer around it.
 
 use expect_test::expect;
-use highwater_diagram::part::Parts;
 use highwater_i18n::{Text, every_language};
 
 use super::guidance::flips;
@@ -167,7 +166,7 @@ fn a_comparison_of_one_toggle_gets_the_reply_about_run_b() {
     assert_eq!(reply(&compared("b.elr=on&b.acks=1")), "");
     assert_eq!(reply(&compared("b.retries=3")), "");
 
-    let figure = ShortAnswer::for_figure(&Text::english(), &compared("b.elr=on"), Parts::ALL);
+    let figure = ShortAnswer::for_figure(&Text::english(), &compared("b.elr=on"));
     assert_eq!((figure.results.len(), figure.reason.len()), (2, 0));
 }
 
@@ -235,7 +234,7 @@ fn the_result_is_the_worst_tile_or_the_one_that_a_flip_changed() {
 #[test]
 fn a_list_of_faults_never_stands_alone() {
     let session = open("at 0 produce\nat 1s kill 2,3\nat 15s produce");
-    let figure = ShortAnswer::for_figure(&Text::english(), &session, Parts::ALL);
+    let figure = ShortAnswer::for_figure(&Text::english(), &session);
     expect!["Writes have been stopped since 1 s: the ISR is now below min.insync.replicas=2."]
         .assert_eq(&figure.reason.join(" "));
     expect![[r#"
