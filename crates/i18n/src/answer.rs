@@ -7,13 +7,14 @@ use highwater_summary::logs::LogDifference;
 pub use highwater_summary::{Answer, AnswerJson, Part, Severity, Timeout};
 use highwater_summary::{ClientDelay, DelayKind, Finding, SendFailure, Service, ServiceOutage};
 
-use crate::arg::{Arg, broker_list, list, record_range};
-use crate::headline::{cause_clause, sentence};
+use crate::arg::{Arg, broker_list, list};
+use crate::headline::{cause_clause, gist, sentence};
 use crate::impact::{blocker, duration};
 use crate::keys::slot;
 use crate::{Key, Text, say};
 
-const MAX_SHORT_SENTENCES: usize = 2;
+/// The room for a cause beside its result, in any language.
+pub const MAX_SHORT_SENTENCES: usize = 2;
 
 /// One line of a run's summary (Data, Copies, Writes or Reads) as translated text.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -180,11 +181,22 @@ pub fn explain_cause(text: &Text, answer: &Answer) -> String {
 /// The part of [`explain_cause`] that a page or a picture shows under the tiles: the worst problem's
 /// cause, in two sentences at most.
 pub fn short_cause(text: &Text, answer: &Answer) -> String {
-    text.sentences(main_sentences(text, answer, MAX_SHORT_SENTENCES))
+    text.sentences(main_sentences(text, answer))
 }
 
-/// Up to `count` sentences on the cause of the worst problem, in the order of [`explain_cause`].
-pub fn main_sentences(text: &Text, answer: &Answer, count: usize) -> Vec<String> {
+/// The cause of the worst problem in one statement, which is never cut short.
+pub fn main_statement(text: &Text, answer: &Answer) -> Option<String> {
+    let mut findings = answer.main_reasons.iter().map(|it| &answer.reasons[*it]);
+    Some(gist(text, findings.find(|it| explains(it))?))
+}
+
+/// A list of faults explains nothing by itself, so it gives way to a finding that does.
+fn explains(finding: &Finding) -> bool {
+    !matches!(finding, Finding::Faults(_))
+}
+
+/// The sentences of [`short_cause`], in the order of [`explain_cause`].
+pub fn main_sentences(text: &Text, answer: &Answer) -> Vec<String> {
     let mut sentences = Vec::new();
     for &index in &answer.main_reasons {
         let finding = &answer.reasons[index];
@@ -195,14 +207,13 @@ pub fn main_sentences(text: &Text, answer: &Answer, count: usize) -> Vec<String>
         sentences.extend(split_sentences(&words).map(|it| (index, it.trim_end().to_owned())));
     }
 
-    // A list of faults explains nothing by itself, so it gives way to a sentence that does.
-    let explains = |index: usize| !matches!(answer.reasons[index], Finding::Faults(_));
-    let Some(first) = sentences.iter().position(|(index, _)| explains(*index)) else {
+    let mut findings = sentences.iter().map(|(index, _)| &answer.reasons[*index]);
+    let Some(first) = findings.position(explains) else {
         return Vec::new();
     };
-    sentences.drain(first.min(count - 1)..first);
+    sentences.drain(first.min(MAX_SHORT_SENTENCES - 1)..first);
 
-    sentences.truncate(count);
+    sentences.truncate(MAX_SHORT_SENTENCES);
     sentences.sort_by_cached_key(|(index, _)| *index);
     sentences.into_iter().map(|(_, words)| words).collect()
 }
@@ -401,7 +412,7 @@ fn describe_copies(text: &Text, answer: &Answer) -> ValueAndNotes {
         say!(
             text,
             AnswerCopiesAcks,
-            record = record_range(record, 1),
+            record = text.record_name(record),
             acks
         )
     });

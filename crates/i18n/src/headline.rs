@@ -5,13 +5,20 @@ mod delay;
 mod failure;
 mod fault;
 mod finding;
+mod loss;
+mod notes;
+mod outage;
+mod outcome;
+mod records;
+mod repair;
 
 use highwater_summary::Answer;
 
 pub use cause::{cause_clause, describe_timeout};
-pub use finding::describe_simulation_limit;
-pub(crate) use finding::rejected_marker;
+pub(crate) use finding::gist;
 pub use finding::sentence;
+pub(crate) use notes::rejected_marker;
+pub use outcome::describe_simulation_limit;
 
 use crate::Text;
 

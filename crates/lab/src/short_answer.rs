@@ -1,6 +1,5 @@
 //! The short answer: one result and its reason. The lab and `answer=short` share it.
 
-use highwater_diagram::part::{FigurePart, Parts};
 use highwater_diagram::side::Side;
 use highwater_i18n::answer::{self, Part, PartText, Severity};
 use highwater_i18n::prevention::traffic_name;
@@ -12,9 +11,6 @@ use highwater_summary::{Finding, Service};
 
 use crate::session::present::Present;
 use crate::session::{RunResult, Session};
-
-/// The lab's reason has at most this many sentences, and a figure's has one.
-const MAX_SENTENCES: usize = 2;
 
 /// One tile of a session's runs, and why it says what it does.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -41,24 +37,15 @@ impl ShortAnswer {
         ShortAnswer {
             results: session.runs().map(result).collect(),
             clients: describe_clients(text, session, part),
-            reason: reason(text, session, MAX_SENTENCES),
+            reason: reply(text, session).unwrap_or_else(|| cause_of_runs(text, session)),
             is_counting: is_counting(text, session),
         }
     }
 
-    /// The answer of a figure that draws `parts`. Each result is a whole tile on one line.
-    pub fn for_figure(text: &Text, session: &Session, parts: Parts) -> ShortAnswer {
-        // The answer calls a record what the drawing calls it.
-        let naming = |run: &RunResult| {
-            if parts.has(FigurePart::Names) {
-                text.clone()
-            } else {
-                text.with_record_offsets(&run.verdict, u32::MAX)
-            }
-        };
+    /// A figure's answer. Each result is a whole tile on one line.
+    pub fn for_figure(text: &Text, session: &Session) -> ShortAnswer {
         let part = main_part(text, session);
         let result = |run| {
-            let text = &naming(run);
             let tile = session.tile_of_run(text, run, part);
             (tile.line(text), tile.severity)
         };
@@ -68,7 +55,8 @@ impl ShortAnswer {
         let has_reason =
             session.compared().is_none() && own.answer().reasons != [Finding::SendHint];
         let reason = if has_reason {
-            reason(&naming(own), session, 1)
+            let statement = || main_statement(text, session, own).into_iter().collect();
+            reply(text, session).unwrap_or_else(statement)
         } else {
             Vec::new()
         };
@@ -156,37 +144,41 @@ fn describe_clients(text: &Text, session: &Session, result: Part) -> String {
     }
 }
 
-/// The reply to a flip, or else `count` sentences of the cause. Runs with different causes get one
-/// sentence each.
-fn reason(text: &Text, session: &Session, count: usize) -> Vec<String> {
+/// The reply to a flip, which takes the place of the cause. A script with errors has neither.
+fn reply(text: &Text, session: &Session) -> Option<Vec<String>> {
     let reply = session.flip_reply(text);
-    if !reply.is_empty() || !session.errors().is_empty() {
-        return reply;
+    (!reply.is_empty() || !session.errors().is_empty()).then_some(reply)
+}
+
+/// The cause of the session's runs. Runs with different causes get one statement each.
+fn cause_of_runs(text: &Text, session: &Session) -> Vec<String> {
+    let own = main_sentences(text, session, session.result());
+    let other = session.compared();
+    if other.is_none_or(|b| main_sentences(text, session, &b.result) == own) {
+        return own;
     }
 
-    let cause = |run: &RunResult, count| match session.present() {
-        Some(now) => {
-            let cause = Present::new(text, run, now).cause();
-            let sentences = answer::split_sentences(&cause).take(count);
-            sentences.map(|it| it.trim_end().to_owned()).collect()
-        }
-        None => answer::main_sentences(text, run.answer(), count),
+    let lines = Side::enumerate(session.runs()).filter_map(|(side, result)| {
+        let statement = main_statement(text, session, result)?;
+        Some(say!(text, InRun, run = side.letter(), text = statement))
+    });
+    lines.collect()
+}
+
+fn main_sentences(text: &Text, session: &Session, run: &RunResult) -> Vec<String> {
+    let Some(now) = session.present() else {
+        return answer::main_sentences(text, run.answer());
     };
-    let own = cause(session.result(), count);
-    match session.compared() {
-        Some(b) if cause(&b.result, count) != own => {
-            let runs = Side::enumerate(session.runs());
-            let lines = runs.filter_map(|(side, result)| {
-                Some(say!(
-                    text,
-                    InRun,
-                    run = side.letter(),
-                    text = cause(result, 1).pop()?
-                ))
-            });
-            lines.collect()
-        }
-        _ => own,
+    let cause = Present::new(text, run, now).cause();
+    let sentences = answer::split_sentences(&cause).take(answer::MAX_SHORT_SENTENCES);
+    sentences.map(|it| it.trim_end().to_owned()).collect()
+}
+
+fn main_statement(text: &Text, session: &Session, run: &RunResult) -> Option<String> {
+    if session.present().is_some() {
+        main_sentences(text, session, run).into_iter().next()
+    } else {
+        answer::main_statement(text, run.answer())
     }
 }
 

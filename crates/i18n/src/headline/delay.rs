@@ -1,47 +1,62 @@
-//! Words the answer's causes: who waited after which fault, what is still blocked, and what must
-//! recover.
+//! Words who waited after which faults, and what is still blocked.
+//!
+//! A delay reads "faults, and clients waited for something". The second clause calls the brokers of
+//! the first "it" or "them". Its wording depends on how many clauses the faults take:
+//!
+//! | Clauses | Example |
+//! |---|---|
+//! | None | "Writes waited for broker 2 to leave the ISR." |
+//! | One | "Broker 2 stalled, and writes waited for it to leave the ISR." |
+//! | More | "Broker 2 stalled, and broker 3 crashed. Writes waited for them to leave the ISR." |
 
-use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis};
+use highwater_core::kafka::ids::{BrokerSet, Millis};
 use highwater_summary::prevention::Traffic;
-use highwater_summary::{LONG_WAIT, NamedFault, Repair, WaitCause, WaitReason};
+use highwater_summary::{LONG_WAIT, NamedFault, WaitCause, WaitReason};
 
 use super::cause::{Tense, brief_cause_clause, briefly, describe_reason, with_timeout};
 use super::fault;
-use crate::arg::{broker_list, list};
+use crate::arg::broker_list;
 use crate::impact::duration;
 use crate::prevention::traffic_name;
 use crate::{Arg, Key, Text, say};
 
-/// For example, "Broker 2 stalled at 3.2 s, and writes waited for it."
+/// Says which `faults` made `traffic` wait, and what for.
 pub fn delayed(
     text: &Text,
     faults: &[NamedFault],
     traffic: Option<Traffic>,
     found: &WaitCause,
 ) -> String {
-    let effect = wait_clause(text, fault::subjects(faults), traffic, found);
-    match &fault::clauses(text, faults)[..] {
-        [] => say!(text, CauseWhole, cause = effect),
-        [a] => say!(
-            text,
-            CauseWhole,
-            cause = say!(text, InjectedAnd, a, b = effect)
-        ),
-        _ => text.sentences([
-            fault::sentence(text, faults),
-            say!(text, CauseWhole, cause = effect),
-        ]),
+    let effect = wait_clause(text, faults, traffic, found);
+    if needs_own_sentence(text, faults) {
+        let effect = say!(text, CauseWhole, cause = effect);
+        return text.sentences([fault::sentence(text, faults), effect]);
     }
+
+    let mut clauses = fault::clauses(text, faults).into_iter().chain([effect]);
+    say!(
+        text,
+        CauseWhole,
+        cause = text.join(Key::InjectedAnd, &mut clauses)
+    )
 }
 
-/// Says what `clients` waited for, or else the idle partition.
-/// The brokers that were just `named` get a pronoun.
+/// Whether `faults` are too many to share a sentence with their effect.
+pub fn needs_own_sentence(text: &Text, faults: &[NamedFault]) -> bool {
+    fault::clauses(text, faults).len() > 1
+}
+
+/// Says what `clients` waited for after `faults`. Without clients, the partition waited.
+///
+/// A wait for a broker has a short clause of its own, which can refer back to the faults. Any other
+/// reason gets its general clause, as in "writes were held up: the ISR was too small".
 fn wait_clause(
     text: &Text,
-    named: Option<BrokerSet>,
+    faults: &[NamedFault],
     clients: Option<Traffic>,
     found: &WaitCause,
 ) -> String {
+    let named = fault::subjects(faults);
     let is_named = |brokers: &BrokerSet| named.as_ref() == Some(brokers);
     let name = |brokers: &BrokerSet| {
         if is_named(brokers) && brokers.len() == 1 {
@@ -86,13 +101,13 @@ fn wait_clause(
             broker,
             timed_out: true,
         } => say!(text, WaitedForTimeout, traffic, who = name_one(broker)),
+        // The faults have already said which replicas are missing.
         WaitReason::SmallIsr { min, .. } | WaitReason::HwFrozen { min, .. }
-            if found.timeout.is_none() && named != Some(BrokerSet::new()) =>
+            if found.timeout.is_none() && !faults.is_empty() =>
         {
             say!(text, CauseTooFewReplicas, traffic, min)
         }
-        WaitReason::Handover { .. } => return brief_cause_clause(text, found),
-        reason if clients.is_none() || names_its_client(reason) => {
+        reason if clients.is_none() || stands_alone(reason) => {
             return brief_cause_clause(text, found);
         }
         _ => {
@@ -107,18 +122,21 @@ fn wait_clause(
     with_timeout(text, clause, briefly(found).timeout)
 }
 
-fn names_its_client(reason: &WaitReason) -> bool {
+/// Whether the general clause of `reason` already says who waited, or that the wait was planned.
+fn stands_alone(reason: &WaitReason) -> bool {
     reason.broker_awaited_by_client().is_some()
         || matches!(
             reason,
-            WaitReason::Unreachable(_)
+            WaitReason::Handover { .. }
+                | WaitReason::Unreachable(_)
                 | WaitReason::ConsumerCutOff(_)
                 | WaitReason::ReadReplicaUnreachable(_)
                 | WaitReason::ConsumerAtStalledFollower(_)
         )
 }
 
-/// Says since when `writes` and `reads` have been stopped, and what blocks them now.
+/// Says since when `writes` and `reads` have been stopped, and what blocks them now. Two starts
+/// within [`LONG_WAIT`] of each other count as one.
 pub fn still_blocked(
     text: &Text,
     writes: Option<Millis>,
@@ -150,77 +168,4 @@ pub fn still_blocked(
         at = duration(since),
         cause
     )
-}
-
-pub fn must_recover(text: &Text, repair: &Repair) -> String {
-    let failed = repair.all_of.minus(&repair.healthy);
-    let healthy = repair.all_of.minus(&failed);
-    let links = healthy.iter().map(|id| links_of(text, repair, id));
-    // The links come first, because "broker 2 and broker 3's links" would be ambiguous.
-    let parts = links.chain([
-        repair.controller.then(|| say!(text, NodeController)),
-        repair.producer_link.then(|| say!(text, RepairProducerLink)),
-        (!failed.is_empty()).then(|| {
-            let which = say!(text, TheBrokers, brokers = broker_list(&failed));
-            with_links(text, repair, which, &failed, failed.len())
-        }),
-        (repair.needed > 0).then(|| some_of(text, repair)),
-    ]);
-    let list = list(text, parts.flatten().collect());
-
-    let traffic = traffic_name(repair.traffic);
-    let mut cause = if !repair.controller && repair.all_of.union(&repair.some_of) == repair.healthy
-    {
-        say!(text, RepairLinksNeeded, traffic, list)
-    } else {
-        say!(text, RepairNeeded, traffic, list)
-    };
-    if let Some(min) = repair.min {
-        let limit = format!("min.insync.replicas={min}");
-        cause = say!(text, CauseWithLimit, cause, limit);
-    }
-    say!(text, CauseWhole, cause)
-}
-
-fn links_of(text: &Text, repair: &Repair, broker: BrokerId) -> Option<String> {
-    let mut links = repair.links.iter().filter(|(id, _)| *id == broker);
-    let &(_, to) = links.next()?;
-    // A link's two ends would blur into a list of other brokers.
-    let is_alone = repair.all_of == repair.healthy && repair.all_of.len() == 1;
-    Some(if is_alone && links.next().is_none() {
-        say!(text, RepairLink, broker, to)
-    } else {
-        say!(text, RepairLinks, broker)
-    })
-}
-
-/// Names the brokers of which only some are needed, or their links.
-fn some_of(text: &Text, repair: &Repair) -> String {
-    let n = repair.needed;
-    let which = say!(
-        text,
-        RepairSomeOf,
-        n,
-        brokers = broker_list(&repair.some_of)
-    );
-    if repair.some_of.minus(&repair.healthy).is_empty() {
-        say!(text, RepairLinksOf, which)
-    } else {
-        with_links(text, repair, which, &repair.some_of, n)
-    }
-}
-
-/// Adds their links to `which`, the name of `n` of `brokers`, if those need a repair too.
-fn with_links(
-    text: &Text,
-    repair: &Repair,
-    which: String,
-    brokers: &BrokerSet,
-    n: usize,
-) -> String {
-    if repair.links.iter().any(|(id, _)| brokers.contains(*id)) {
-        say!(text, RepairWithLinks, which, n)
-    } else {
-        which
-    }
 }

@@ -3,15 +3,91 @@
 use highwater_core::kafka::event::Outcome;
 use highwater_core::sim::impact::Delivery;
 use highwater_summary::answer::{LeaderMove, Misdirection};
-use highwater_summary::{Expiry, IsrShortfall, SendLimit};
+use highwater_summary::{Expiry, Finding, IsrShortfall, SendLimit};
 
+use super::cause;
 use crate::arg::Arg;
 use crate::difference::outcome_words;
 use crate::impact::duration;
 use crate::{Key, Text, say};
 
+/// Says which sends failed, with which error, and why.
+pub fn describe(text: &Text, finding: &Finding) -> String {
+    let names = Arg::RecordList;
+    match finding {
+        Finding::Failed {
+            records,
+            outcome,
+            is_rejected,
+            misdirection,
+            timeout,
+            limit,
+        } => {
+            let outcome = outcome_clause(text, names(records), *outcome, *is_rejected);
+            let mut cause = cause::with_timeout(text, outcome, *timeout);
+            if let Some(misdirection) = misdirection {
+                let why = misdirection_clause(text, *misdirection);
+                cause = say!(text, SendFailedBecause, cause, why);
+            }
+            sentence(text, cause, *limit)
+        }
+        Finding::RejectedBelowMinIsr {
+            records,
+            shortfall,
+            limit,
+        } => {
+            let why = min_isr_clause(text, *shortfall);
+            let cause = say!(text, SendBelowMinIsr, records = names(records), why);
+            sentence(text, cause, *limit)
+        }
+        Finding::Discarded(records) => say!(text, SendDiscarded, records = names(records)),
+        Finding::TimedOut(records, expiry) => say!(
+            text,
+            SendExpired,
+            records = names(records),
+            time = waited(text, *expiry),
+            setting = expiry.setting
+        ),
+        Finding::AttemptsRejected {
+            records,
+            is_whole_group,
+            shortfall,
+        } => {
+            let why = min_isr_clause(text, *shortfall);
+            if *is_whole_group {
+                say!(text, SendAttemptsRejected, n = records.len(), why)
+            } else {
+                say!(
+                    text,
+                    SendSomeAttemptsRejected,
+                    records = names(records),
+                    why
+                )
+            }
+        }
+        Finding::FailedInBrief {
+            records,
+            errors,
+            timeouts,
+        } => {
+            let errors = error_list(text, errors);
+            let timeouts = timeouts.iter().map(|it| cause::describe_timeout(text, it));
+            let list = text.join(
+                Key::AnswerClauses,
+                &mut [errors].into_iter().chain(timeouts),
+            );
+            say!(text, SendsFailed, records = names(records), list)
+        }
+        Finding::PossiblyWritten(records) => {
+            say!(text, SendPossiblyWritten, records = names(records))
+        }
+        Finding::OnlyRetried(error) => say!(text, SendOnlyRetried, error),
+        _ => unreachable!("`sentence` passes only this subject's findings"),
+    }
+}
+
 /// Completes the clause `cause` with the limit at which the producer gave up.
-pub fn sentence(text: &Text, cause: String, limit: Option<SendLimit>) -> String {
+fn sentence(text: &Text, cause: String, limit: Option<SendLimit>) -> String {
     match limit {
         None => say!(text, SendWithoutLimit, cause),
         Some(SendLimit::Retries(n)) => say!(text, SendNoRetriesLeft, cause, n),
@@ -26,7 +102,7 @@ pub fn sentence(text: &Text, cause: String, limit: Option<SendLimit>) -> String 
 }
 
 /// How long sends waited before they expired, such as "up to 120 s".
-pub fn waited(text: &Text, expiry: Expiry) -> String {
+fn waited(text: &Text, expiry: Expiry) -> String {
     let time = duration(expiry.after);
     if expiry.is_longest {
         say!(text, SendWaitedUpTo, time)
@@ -36,7 +112,7 @@ pub fn waited(text: &Text, expiry: Expiry) -> String {
 }
 
 /// Lists the errors that the application got, each once.
-pub fn error_list(text: &Text, errors: &[Delivery]) -> String {
+fn error_list(text: &Text, errors: &[Delivery]) -> String {
     let mut names = Vec::new();
     for error in errors {
         let name = match error {
@@ -50,12 +126,7 @@ pub fn error_list(text: &Text, errors: &[Delivery]) -> String {
     text.join(Key::ListMore, &mut names.into_iter())
 }
 
-pub fn outcome_clause(
-    text: &Text,
-    records: Arg<'_>,
-    outcome: Outcome,
-    is_rejected: bool,
-) -> String {
+fn outcome_clause(text: &Text, records: Arg<'_>, outcome: Outcome, is_rejected: bool) -> String {
     match outcome {
         Outcome::Refused(error) if is_rejected => say!(text, Refused, records, error),
         Outcome::Refused(error) => say!(text, SendFailed, records, error),
@@ -65,7 +136,7 @@ pub fn outcome_clause(
 }
 
 /// The values that the leader compared, and the error that it returned.
-pub fn min_isr_clause(text: &Text, shortfall: IsrShortfall) -> String {
+fn min_isr_clause(text: &Text, shortfall: IsrShortfall) -> String {
     let IsrShortfall {
         fewest,
         most,

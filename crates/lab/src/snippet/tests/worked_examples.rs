@@ -5,6 +5,7 @@ use highwater_diagram::view::TimelineView;
 use highwater_i18n::every_language;
 
 use super::*;
+use crate::figure::SceneTitles;
 use crate::link::{query, script};
 use crate::short_answer::ShortAnswer;
 
@@ -30,12 +31,12 @@ fn describe(embed: &Embed, session: &Session) -> String {
     let (session, options, _) = embed.preview_widget(session);
     assert_eq!(options.mistakes, []);
     let figure = &options.figure;
-    let text = Text::english().with_broker_names(&figure.broker_names);
+    let text = figure.named_text(&Text::english(), &session);
 
     let mut lines = vec![embed.form.fragment()];
     lines.push(crate::export::start_warnings(&text, &[session.result()]));
     if figure.answer.is_shown() {
-        let short = ShortAnswer::for_figure(&text, &session, figure.parts);
+        let short = ShortAnswer::for_figure(&text, &session);
         lines.extend(short.results.into_iter().map(|(words, _)| words));
         lines.extend(short.reason);
     }
@@ -98,15 +99,56 @@ fn only_an_authors_own_state_or_fetches_make_a_worked_example() {
 #[test]
 fn manual_fetches_end_before_the_timeouts_but_after_an_election() {
     for (steps, last) in [
-        (".produce~.fetch_2~.fetch_3", "Brokers 2 and 3 fetch"),
+        (
+            ".produce~.fetch_2~.fetch_3",
+            "Broker 3 fetches from offset 0",
+        ),
         (".produce~.kill_1", "The controller declares broker 1 dead"),
     ] {
         let session = Session::from_link(&format!("?script=set_fetch=manual~{steps}&v=1"));
         let embed = first_figure(&session, |_| {});
-        let titles = embed.scene_titles(&session, &Text::english());
-        assert_eq!(titles.last().unwrap().1, last);
+        let titles = embed.title_fields(&session, &Text::english());
+        assert_eq!(titles.last().unwrap().generated, last);
         assert!(!describe(&embed, &session).contains("stop"));
     }
+}
+
+#[test]
+fn fetches_have_their_own_rows_only_with_the_attribute() {
+    let text = Text::english();
+    let link = open("five-fetches", "&b.acks=1").link(None);
+    let rows = |session: &Session| -> Vec<_> {
+        let counts = session.runs().map(|it| it.scenes.all().len());
+        counts.collect()
+    };
+
+    for (attribute, count) in [("", 2), ("&fetch-rows=merged", 2), ("&fetch-rows=Each", 6)] {
+        let (mut session, options) = Session::of_widget(&format!("{link}{attribute}"));
+        assert_eq!(options.mistakes, []);
+        assert_eq!(rows(&session), [count; 2], "{attribute}");
+
+        // A reader's flip makes new runs.
+        session.apply(crate::session::Command::SetSetting {
+            name: "min.insync.replicas".to_owned(),
+            value: "1".to_owned(),
+        });
+        assert_eq!(rows(&session), [count; 2], "{attribute}");
+
+        let options = ExportOptions {
+            figure: options.figure,
+            ..ExportOptions::default()
+        };
+        let svg = Export::of(&session, &text, &options).svg;
+        assert_eq!(svg.contains("leader sees"), count == 6, "{attribute}");
+    }
+}
+
+#[test]
+fn the_text_without_scripts_has_each_fetch() {
+    let session = open("five-fetches", "");
+    let embed = first_figure(&session, |_| {}).with_fallback_text(&session, &Text::english());
+    let expected = "Broker 2 fetches from offset 4. Broker 3 fetches from offset 5.";
+    assert!(embed.fallback_html().contains(expected));
 }
 
 #[test]
@@ -204,6 +246,7 @@ fn an_invalid_name_or_title_is_an_error() {
             "found `7`, expected a broker in the cluster: 1, 2 or 3",
         ),
         (&long, "expected at most 120 characters"),
+        ("fetch-rows=all", "expected merged or each"),
         ("answer=brief", "expected on, short or off"),
     ] {
         let (_, options) = Session::of_widget(&format!("?scenario=state-e&{attribute}&v=1"));
@@ -219,8 +262,8 @@ fn an_invalid_name_or_title_is_an_error() {
 fn titles_count_the_rows_of_both_runs_and_stay_text() {
     let session = open("restart-before-failover", "&b.version=0.11");
     let embed = first_figure(&session, |form| {
-        form.set_scene_title(0, "<b>a | b</b> 100%".into());
-        form.set_scene_title(2, "It keeps the record".into());
+        form.set_scene_title(&session, 0, "<b>a | b</b> 100%".into());
+        form.set_scene_title(&session, 2, "It keeps the record".into());
     });
 
     let figure = describe(&embed, &session);
@@ -282,7 +325,7 @@ fn a_short_answer_is_unknown_while_the_script_has_errors() {
         let (session, options) = Session::of_widget(&format!("?script={script}&answer=short&v=1"));
         let ShortAnswer {
             results, reason, ..
-        } = ShortAnswer::for_figure(&text, &session, Parts::ALL);
+        } = ShortAnswer::for_figure(&text, &session);
         let words: Vec<_> = results.iter().map(|(words, _)| words.as_str()).collect();
         assert_eq!((&words, reason.len()), (&expected, 0), "{script}");
 
@@ -300,7 +343,7 @@ fn a_short_answer_is_unknown_while_the_script_has_errors() {
 fn data_says_when_an_unclean_election_would_recover_a_record() {
     let data = |steps: &str| {
         let session = Session::from_link(&format!("?script=set_min.isr=1~{steps}&v=1"));
-        ShortAnswer::for_figure(&Text::english(), &session, Parts::ALL)
+        ShortAnswer::for_figure(&Text::english(), &session)
             .results
             .remove(0)
             .0
@@ -316,4 +359,32 @@ fn data_says_when_an_unclean_election_would_recover_a_record() {
         behind.contains("m1 lost") && !behind.contains("recover"),
         "{behind}"
     );
+}
+
+#[test]
+fn a_figures_reason_is_one_statement_that_names_the_cause_in_every_language() {
+    for (script, cause) in [
+        // Korean says in one sentence that writes have stopped, and in a second why.
+        (
+            "0_traffic_every_500ms_for_20s~5s_stop_2,3",
+            "min.insync.replicas=2",
+        ),
+        // The faults alone take a sentence.
+        (
+            "0_traffic_every_500ms_for_60s~1s_pause-fetch_2~2s_freeze_3",
+            "ISR",
+        ),
+        ("set_acks=1~.stall_2,3~.produce~.kill_1", "acks=1"),
+    ] {
+        let session = Session::from_link(&format!("?script={script}&client=java&v=1"));
+        for text in every_language() {
+            let reason = ShortAnswer::for_figure(&text, &session).reason.concat();
+            assert!(reason.contains(cause), "{script}: {reason}");
+        }
+        let english = ShortAnswer::for_figure(&Text::english(), &session).reason;
+        assert!(
+            english.len() == 1 && !english[0].contains(". "),
+            "{english:?}"
+        );
+    }
 }

@@ -1,0 +1,163 @@
+//! Words why records were lost, or may still be.
+
+use highwater_summary::{CommitObstacle, Finding};
+
+use super::cause;
+use crate::arg::{Arg, broker_list, either};
+use crate::warnings::describe_start_gap;
+use crate::{Key, Text, say};
+
+/// Names the early ack, the damage or the election behind a loss.
+pub fn describe(text: &Text, finding: &Finding) -> String {
+    let names = Arg::RecordList;
+    match finding {
+        Finding::MissingOnLastLeader { broker, records } => {
+            say!(text, MissingOnLastLeader, broker, records = names(records))
+        }
+        Finding::MissingOnCandidates {
+            candidates,
+            keepers,
+            records,
+        } => {
+            let others = candidates.iter().map(|id| text.broker_name(id));
+            say!(
+                text,
+                MissingOnCandidates,
+                brokers = broker_list(keepers),
+                records = names(records),
+                others = either(text, others.collect())
+            )
+        }
+        Finding::OnlyOnStaleLeader { broker, records } => {
+            say!(text, OnlyOnStaleLeader, broker, records = names(records))
+        }
+        Finding::EarlyAck {
+            records,
+            crashed,
+            successor,
+            hold,
+        } => {
+            let n = records.len();
+            let ack = if *crashed {
+                say!(text, LossEarlyAckCrash, records = names(records))
+            } else {
+                say!(text, EffectEarlyAck, records = names(records))
+            };
+            let why = hold.iter().map(|hold| hold_clause(text, hold, n));
+            let uncommitted = why.map(|why| say!(text, LossNeverCommitted, n, why));
+            let takeover = successor.map(|broker| say!(text, LossTookOver, broker, n));
+            text.sentences(std::iter::once(ack).chain(uncommitted).chain(takeover))
+        }
+        Finding::KeptAcknowledging { broker, records } => {
+            say!(text, KeptAcknowledging, broker, records = names(records))
+        }
+        Finding::StaleLeaderAck { broker, records } => {
+            say!(text, LossStaleLeader, broker, records = names(records))
+        }
+        Finding::StaleLeaderAppend { broker, records } => {
+            say!(
+                text,
+                LossStaleLeaderAppend,
+                broker,
+                records = names(records)
+            )
+        }
+        Finding::UncleanLoss {
+            broker,
+            records,
+            initial,
+        } => match (&records[..], initial) {
+            ([], None) => say!(text, EffectUnclean, broker),
+            (_, None) => say!(text, EffectUncleanLoss, broker, records = names(records)),
+            ([], Some(offsets)) => say!(text, LossUncleanInitial, broker, offsets),
+            (_, Some(offsets)) => say!(
+                text,
+                LossUncleanBoth,
+                broker,
+                records = names(records),
+                offsets
+            ),
+        },
+        Finding::Uncommitted {
+            records,
+            is_unconfirmed,
+            hold,
+        } => {
+            let loss = match hold {
+                Some(hold) => {
+                    let why = hold_clause(text, hold, records.len());
+                    say!(text, LossUncommitted, records = names(records), why)
+                }
+                None => say!(text, LossNotYetCommitted, records = names(records)),
+            };
+            let acks = is_unconfirmed.then(|| say!(text, LossAcksZero));
+            text.sentences([loss].into_iter().chain(acks))
+        }
+        Finding::PassedOver { records, exclusion } => say!(
+            text,
+            LossPassedOver,
+            broker = exclusion.broker,
+            records = names(records),
+            why = cause::exclusion_clause(text, exclusion.reason)
+        ),
+        Finding::PowerLoss(broker) => say!(text, LossPower, broker),
+        Finding::DiskWiped(broker) => say!(text, LossDisk, broker),
+        Finding::NoCopyLeft { wiped, unflushed } => {
+            let damage = [
+                (!wiped.is_empty())
+                    .then(|| say!(text, InjectedDiskLoss, brokers = broker_list(wiped))),
+                (!unflushed.is_empty())
+                    .then(|| say!(text, LossUnflushed, brokers = broker_list(unflushed))),
+            ];
+            let cause = text.join(Key::InjectedAnd, &mut damage.into_iter().flatten());
+            say!(text, LossNoCopyLeft, cause)
+        }
+        Finding::TruncatedToHw(broker) => say!(text, LossTruncation, broker),
+        Finding::JoinedAtStaleHw(broker) => say!(text, LossStaleJoin, broker),
+        Finding::LeaderLacksInitial(broker) => say!(text, LossLeaderLacksInitial, broker),
+        Finding::NoElectableCopy {
+            wiped: Some(broker),
+        } => say!(text, LossLastCopyWiped, broker),
+        Finding::NoElectableCopy { wiped: None } => say!(text, LossNoElectableCopy),
+        Finding::MistakenForRetry(records) => {
+            say!(text, LossMistakenForRetry, records = names(records))
+        }
+        Finding::StartedWithout(gap) => describe_start_gap(text, gap),
+        Finding::LeaderLacked(broker) => say!(text, LossLeader, broker),
+        Finding::ForcedOrder => say!(text, NoteManualSteps),
+        Finding::ElectedFromElr(broker) => say!(text, EffectElr, broker),
+        Finding::ElectedUncleanly(broker) => say!(text, EffectUnclean, broker),
+        Finding::ElectedLastKnownLeader {
+            broker,
+            is_unclean_off: true,
+        } => say!(text, EffectLastKnownUnclean, broker),
+        Finding::ElectedLastKnownLeader { broker, .. } => say!(text, EffectLastKnown, broker),
+        _ => unreachable!("`sentence` passes only this subject's findings"),
+    }
+}
+
+/// Says what kept `n` records from being committed.
+fn hold_clause(text: &Text, hold: &CommitObstacle, n: usize) -> String {
+    match hold {
+        &CommitObstacle::MinIsrAndFollower(min, broker) => {
+            let both = [
+                CommitObstacle::BelowMinIsr(min),
+                CommitObstacle::Followers([broker].into_iter().collect()),
+            ];
+            let [a, b] = both.map(|hold| hold_clause(text, &hold, n));
+            say!(text, UncommittedBoth, a, b)
+        }
+        CommitObstacle::Successive(both) => {
+            let [a, b] = both.each_ref().map(|hold| hold_clause(text, hold, n));
+            say!(text, UncommittedSuccessive, a, b)
+        }
+        CommitObstacle::LeaderCutOff(broker) => say!(text, UncommittedLeaderCutOff, broker),
+        CommitObstacle::BelowMinIsr(min) => say!(text, UncommittedBelowMinIsr, min),
+        CommitObstacle::Followers(brokers) => say!(
+            text,
+            UncommittedNotFetched,
+            brokers = broker_list(brokers),
+            n
+        ),
+    }
+}
