@@ -4,6 +4,7 @@
 mod entry;
 pub mod fragment;
 pub(crate) mod html;
+pub(crate) mod names;
 pub mod published;
 mod scene_titles;
 
@@ -11,6 +12,7 @@ use highwater_core::kafka::ids::BrokerId;
 use highwater_diagram::part::{FigurePart, PartView, Parts};
 use highwater_diagram::style::Theme;
 use highwater_diagram::view::Panel;
+use highwater_summary::scenes::FetchRows;
 
 pub use self::entry::TableEntry;
 pub use self::scene_titles::SceneTitles;
@@ -52,10 +54,13 @@ pub struct FigureSpec {
     /// The text below the figure.
     pub caption: String,
     pub answer: AnswerLength,
-    /// The names that replace brokers' ids.
+    /// The names that replace brokers' ids. An invalid one, which only Share can hold, is not
+    /// published.
     pub broker_names: Vec<(BrokerId, String)>,
     /// The titles of Story's rows, in order. An empty one keeps the generated title.
     pub scene_titles: Vec<String>,
+    /// Whether each `fetch` step is a row of Story.
+    pub fetch_rows: FetchRows,
     /// The diagrams to draw, and their visible parts. At least one diagram is always selected.
     pub parts: Parts,
     /// The `rows` attribute, in the syntax of [`TableEntry`]. If it is not empty, a table of
@@ -82,6 +87,7 @@ impl Default for FigureSpec {
             answer: AnswerLength::Full,
             broker_names: Vec::new(),
             scene_titles: Vec::new(),
+            fetch_rows: FetchRows::Merged,
             // Everything but the cluster view and the sequence diagram.
             parts: Parts::ALL.only(&[PartView::Diagrams], &[]),
             rows: String::new(),
@@ -150,7 +156,7 @@ impl FigureSpec {
         attributes
     }
 
-    fn all_attributes(&self) -> [(&'static str, String); 13] {
+    fn all_attributes(&self) -> [(&'static str, String); 14] {
         let names = |views, shown| {
             let parts = FigurePart::of(views).filter(|part| self.parts.has(*part) == shown);
             parts.map(FigurePart::name).collect::<Vec<_>>().join(",")
@@ -173,7 +179,7 @@ impl FigureSpec {
         let named = self
             .broker_names
             .iter()
-            .filter(|(_, name)| !name.trim().is_empty());
+            .filter(|(id, name)| !name.trim().is_empty() && !self.has_invalid_name(*id));
         let broker_names: Vec<_> = named
             .map(|(id, name)| format!("{id}:{}", name.trim()))
             .collect();
@@ -184,6 +190,10 @@ impl FigureSpec {
             .map(|title| title.trim().replace('|', "¦"))
             .collect();
         let layout = if self.parts.tree { "tree" } else { "rows" };
+        let fetch_rows = match self.fetch_rows {
+            FetchRows::Merged => "merged",
+            FetchRows::Each => "each",
+        };
 
         [
             ("heading", self.heading.trim().to_owned()),
@@ -198,6 +208,7 @@ impl FigureSpec {
             ("hide", names(PartView::IN_HIDE_ATTRIBUTE, false)),
             ("layout", layout.to_owned()),
             ("answer", self.answer.name().to_owned()),
+            ("fetch-rows", fetch_rows.to_owned()),
             ("broker-names", broker_names.join(",")),
             (
                 "scene-titles",

@@ -11,6 +11,7 @@ mod platform;
 mod setup;
 #[cfg(test)]
 mod tests;
+mod titles;
 mod urls;
 mod worked_example;
 
@@ -24,11 +25,11 @@ pub use form::{EmbedForm, LessonStep};
 pub use kind::FigureKind;
 pub use platform::Platform;
 pub use setup::SetupFile;
+pub use titles::{TitleField, TitledRows};
 pub use urls::UrlTooLong;
 
 use self::hosting::{Addresses, Hosting};
 use crate::export::{Export, ExportOptions, file_name_hash};
-use crate::figure::SceneTitles;
 use crate::link::{self, widget};
 use crate::session::outcomes::Outcomes;
 use crate::session::{Session, naming};
@@ -73,9 +74,10 @@ pub struct Embed {
 impl Embed {
     /// Prepares a figure of the session. `site` is the URL of this copy of Highwater, with a
     /// trailing slash. `text` holds the translations for the figure's language.
-    pub fn new(session: &Session, text: &Text, site: &str, form: EmbedForm) -> Embed {
+    pub fn new(session: &Session, text: &Text, site: &str, mut form: EmbedForm) -> Embed {
         let published = session.for_publishing().whole_run();
-        let mut view = link::read(&published.link(Some(form.locale.folder()))).view;
+        form.place_titles(&published);
+        let mut view = published.link_view(Some(form.locale.folder()));
         form.apply_to_view(&mut view);
         let name = match (&form.lesson, &view.content) {
             (Some(step), _) => step.slug.as_str(),
@@ -220,21 +222,6 @@ impl Embed {
         session.apply_widget_options(&mut options);
         let outcomes = Outcomes::new(&session, &mut options);
         (session, options, outcomes)
-    }
-
-    /// The number and the generated title of each row of the figure's Story, if it has one.
-    pub fn scene_titles(&self, session: &Session, text: &Text) -> Vec<(String, String)> {
-        if !self.form.has_story() {
-            return Vec::new();
-        }
-
-        let (session, options, _) = self.preview_widget(session);
-        let text = text.with_broker_names(&options.figure.broker_names);
-        let story = SceneTitles::untitled_story(&text, &session, &options.figure);
-        let headings = story.rows.iter().map(|row| &row.heading);
-        headings
-            .map(|it| (format!("{}{}", it.number, it.letter()), it.title.clone()))
-            .collect()
     }
 
     /// Draws `session` as the widget will show it.

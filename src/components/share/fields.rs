@@ -51,6 +51,10 @@ pub fn TextField(
     value: Signal<String>,
     #[prop(into)] placeholder: Signal<String>,
     #[prop(into)] on_input: Callback<(String,)>,
+    /// The id of the element that gives the field's rule.
+    #[prop(optional)]
+    rule_id: Option<&'static str>,
+    #[prop(optional, into)] is_invalid: Signal<bool>,
 ) -> impl IntoView {
     let input = move |event| on_input.run((event_target_value(&event),));
     view! {
@@ -61,6 +65,8 @@ pub fn TextField(
                 autocomplete="off"
                 prop:value=value
                 placeholder=placeholder
+                aria-describedby=rule_id
+                aria-invalid=move || is_invalid.get().then_some("true")
                 on:input=input
             />
         </label>

@@ -13,6 +13,8 @@ use super::use_share;
 use crate::i18n::use_text;
 use crate::route::{Route, use_route};
 
+const BROKER_NAME_RULE_ID: &str = "share-name-rule";
+
 /// The SVG path data of a figure kind's icon, for a 24×18 view box.
 fn icon_path(kind: FigureKind) -> &'static str {
     match kind {
@@ -129,6 +131,7 @@ pub fn FigureOptions() -> impl IntoView {
                 />
                 {(!has_traffic).then(|| view! { <p class="quiet">{say!(text, EmbedNeedsTraffic)}</p> })}
             </div>
+            <DroppedTitles />
             <details class="share-words">
                 <summary>{say!(text, EmbedOwnWords)}</summary>
                 <div class="share-fields"><BrokerNameFields /><SceneTitleFields /></div>
@@ -141,6 +144,7 @@ pub fn FigureOptions() -> impl IntoView {
 fn BrokerNameFields() -> impl IntoView {
     let share = use_share();
     let text = use_text();
+    let is_invalid = move |broker| share.form.read().figure.has_invalid_name(broker);
     let field = move |broker: BrokerId| {
         view! {
             <TextField
@@ -148,12 +152,21 @@ fn BrokerNameFields() -> impl IntoView {
                 value=Signal::derive(move || share.form.read().broker_name(broker))
                 placeholder=broker.to_string()
                 on_input=move |name| share.form.write().set_broker_name(broker, name)
+                rule_id=BROKER_NAME_RULE_ID
+                is_invalid=Signal::derive(move || is_invalid(broker))
             />
         }
     };
 
     let brokers = share.session.read_value().all_brokers();
-    view! { <div class="share-names">{brokers.into_iter().map(field).collect_view()}</div> }
+    let fields = brokers.iter().copied().map(field).collect_view();
+    let has_error = move || brokers.iter().copied().any(is_invalid);
+    view! {
+        <div class="share-names">{fields}</div>
+        <p id=BROKER_NAME_RULE_ID class=move || if has_error() { "share-warning" } else { "quiet" }>
+            {say!(text, EmbedBrokerNameRule)}
+        </p>
+    }
 }
 
 /// A field for each row of Story, with the generated title as its placeholder.
@@ -165,21 +178,36 @@ fn SceneTitleFields() -> impl IntoView {
         share
             .embed
             .read()
-            .scene_titles(&share.session.read_value(), share.text.get())
+            .title_fields(&share.session.read_value(), share.text.get())
     });
     let row = move |index: usize| rows.read().get(index).cloned().unwrap_or_default();
-    let typed = move |index: usize| share.form.read().figure.scene_titles.get(index).cloned();
+    let set_title = move |index, title| {
+        let session = share.session.read_value();
+        share.form.write().set_scene_title(&session, index, title);
+    };
 
     view! {
         <For each=move || 0..rows.read().len() key=|index| *index let:index>
             <TextField
-                label=Signal::derive(move || say!(text, EmbedSceneTitle, name = row(index).0))
-                value=Signal::derive(move || typed(index).unwrap_or_default())
-                placeholder=Signal::derive(move || row(index).1)
-                on_input=move |title| share.form.write().set_scene_title(index, title)
+                label=Signal::derive(move || say!(text, EmbedSceneTitle, name = row(index).row))
+                value=Signal::derive(move || row(index).typed)
+                placeholder=Signal::derive(move || row(index).generated)
+                on_input=move |title| set_title(index, title)
             />
         </For>
     }
+}
+
+/// Quotes the titles whose rows an edit has removed, so that the author can use them again.
+#[component]
+fn DroppedTitles() -> impl IntoView {
+    let share = use_share();
+    let text = use_text();
+    let titles = Memo::new(move |_| share.embed.read().dropped_titles().to_vec());
+    let notice = move |title: String| {
+        view! { <p class="share-warning" role="status">{say!(text, EmbedTitleDropped, title)}</p> }
+    };
+    move || titles.get().into_iter().map(notice).collect_view()
 }
 
 #[component]

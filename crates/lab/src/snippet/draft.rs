@@ -66,7 +66,8 @@ pub struct Draft {
 
 impl Draft {
     /// Returns the form for `session`, whose run may have been edited. The author's choices and a
-    /// table's rows stay. Other options that still had their defaults get those of the new run.
+    /// table's rows stay, and titles follow their rows of Story. Other options that still had their
+    /// defaults get those of the new run.
     pub fn resume(&self, session: &Session, text: &Text) -> EmbedForm {
         let mut form = self.form_with_rows_for(session);
         let [old_defaults, new_defaults] =
@@ -79,6 +80,9 @@ impl Draft {
             form.figure.controls = new_defaults.figure.controls;
         }
 
+        if follows_defaults && form.figure.fetch_rows == old_defaults.figure.fetch_rows {
+            form.figure.fetch_rows = new_defaults.figure.fetch_rows;
+        }
         if follows_defaults && form.end == old_defaults.end {
             form.end = new_defaults.end;
         }
@@ -94,12 +98,18 @@ impl Draft {
         if form.playhead == old_defaults.playhead || !is_offered {
             form.playhead = new_defaults.playhead;
         }
+
+        // The author has seen the notice about the titles that earlier edits dropped.
+        form.titled_rows.dropped.clear();
+        form.place_titles(session);
         form
     }
 
     /// The URL fragment that reopens this figure when it follows the link of `session`.
     pub fn fragment(&self, session: &Session) -> String {
-        self.form_with_rows_for(session).fragment()
+        let mut form = self.form_with_rows_for(session);
+        form.place_titles(session);
+        form.fragment()
     }
 
     fn form_with_rows_for(&self, session: &Session) -> EmbedForm {

@@ -8,8 +8,10 @@ use serde::{Deserialize, Serialize};
 
 use super::kind::{self, FigureKind};
 use super::platform::Platform;
+use super::titles::TitledRows;
 use super::worked_example::{self, is_worked_example};
 use crate::controls::{Button, Buttons};
+use crate::figure::names::unique_offsets;
 use crate::figure::{AnswerLength, FigureSpec, fragment};
 use crate::link::{self, Playhead};
 use crate::session::{Session, views};
@@ -42,6 +44,8 @@ pub struct EmbedForm {
     /// The figure's display options. A table's rows and columns are kept even if the author
     /// switches to another kind.
     pub figure: FigureSpec,
+    /// The rows that the figure's scene titles were written for.
+    pub titled_rows: TitledRows,
     /// The figure's timeline view: Story, Steps or Charts.
     pub timeline_view: TimelineView,
     /// The instant that the cluster view, the Steps view or a question opens at. With `None`, the
@@ -116,7 +120,7 @@ impl EmbedForm {
         let typed = |name| link::query::plain(query, name);
         let language = view.language.and_then(|tag| Locale::of_tag(&tag));
 
-        EmbedForm {
+        let mut form = EmbedForm {
             kind: if options.figure.rows.is_empty() {
                 FigureKind::of_diagrams(options.figure.parts, timeline_view)
             } else {
@@ -129,7 +133,12 @@ impl EmbedForm {
             end: typed("end"),
             height: typed("height"),
             ..EmbedForm::new(language.unwrap_or(locale))
+        };
+        // Until a recording has loaded, the session holds another run.
+        if session.wanted_recording().is_none() {
+            form.place_titles(session);
         }
+        form
     }
 
     /// Lists the kinds of figure that the dialog offers. The lesson kinds come first, if it was
@@ -153,6 +162,7 @@ impl EmbedForm {
         let figure = &mut self.figure;
         self.kind = kind;
         figure.buttons = Buttons::default();
+        figure.fetch_rows = worked_example::default_fetch_rows(session);
         figure.parts = match kind {
             FigureKind::Story | FigureKind::Charts | FigureKind::Table => {
                 FigureSpec::default().parts
@@ -270,12 +280,6 @@ impl EmbedForm {
         }
     }
 
-    pub fn set_scene_title(&mut self, row: usize, title: String) {
-        let titles = &mut self.figure.scene_titles;
-        titles.resize(titles.len().max(row + 1), String::new());
-        titles[row] = title;
-    }
-
     fn clear_question_and_range(&mut self) {
         self.figure.question = None;
         self.start.clear();
@@ -345,6 +349,7 @@ impl EmbedForm {
             _ if is_running && *part == FigurePart::Messages => false,
             _ if is_running && !has_cells && PARTS_OF_CELLS.contains(part) => false,
             view if is_running && (view == PartView::Nodes || *part == FigurePart::Legend) => false,
+            _ if *part == FigurePart::Names && unique_offsets(session).is_none() => false,
             _ if parts.tree && HIDDEN_IN_TREE.contains(part) => false,
             _ if *part == FigurePart::Offsets && parts.has(FigurePart::Lateness) => false,
             PartView::Timelines | PartView::Diagrams => false,
@@ -426,7 +431,7 @@ impl EmbedForm {
     pub(super) fn attributes(&self, theme: &str) -> Vec<(&'static str, String)> {
         let mut attributes = self.figure.attributes();
         attributes.retain(|(name, _)| match self.kind {
-            _ if *name == "scene-titles" => self.has_story(),
+            _ if ["scene-titles", "fetch-rows"].contains(name) => self.has_story(),
             FigureKind::Table => *name != "controls",
             _ => !["rows", "columns"].contains(name),
         });

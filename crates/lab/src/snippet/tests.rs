@@ -1,8 +1,10 @@
 mod drafts;
 mod figures;
 mod hosting;
+mod names;
 mod privacy;
 mod reopening;
+mod titles;
 mod worked_examples;
 
 use highwater_core::kafka::ids::Millis;
