@@ -17,3 +17,6 @@ pub mod root;
 pub mod scroll;
 pub mod storage;
 pub mod worker;
+
+/// Whether this is the app in a browser, rather than the build that renders the static pages.
+pub const IS_IN_BROWSER: bool = cfg!(target_arch = "wasm32");

@@ -4,6 +4,8 @@ use leptos::prelude::{document, request_animation_frame};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 
+use super::IS_IN_BROWSER;
+
 /// Focuses the element `id` once pending changes have been rendered, which also scrolls it into
 /// view.
 pub fn after_render(id: impl Into<String>) {
@@ -53,7 +55,7 @@ pub fn first_of(selectors: &[&str]) {
 /// Keeps the focus in the element around it that matches `scope`, if the pending render removes or
 /// hides the focused control. It moves to the first of `successors`, or else to that element.
 pub fn keep_in(scope: &str, successors: &'static [&'static str]) {
-    if !cfg!(target_arch = "wasm32") {
+    if !IS_IN_BROWSER {
         return;
     }
     let Some(focused) = document().active_element() else {

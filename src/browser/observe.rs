@@ -6,11 +6,13 @@ use leptos::prelude::*;
 use wasm_bindgen::prelude::*;
 use web_sys::{Element, IntersectionObserver, IntersectionObserverEntry, ResizeObserver};
 
+use super::IS_IN_BROWSER;
+
 pub fn on_window<E: EventDescriptor + 'static>(event: E, handler: impl Fn(E::EventType) + 'static)
 where
     E::EventType: JsCast,
 {
-    if cfg!(target_arch = "wasm32") {
+    if IS_IN_BROWSER {
         let listener = window_event_listener(event, handler);
         on_cleanup(move || listener.remove());
     }

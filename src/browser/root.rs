@@ -2,6 +2,7 @@
 
 use leptos::prelude::document;
 
+use super::IS_IN_BROWSER;
 use crate::route::Route;
 
 pub fn attribute(name: &str) -> Option<String> {
@@ -26,7 +27,7 @@ pub fn route() -> Route {
 
 /// The query string of the page's URL, including the `?`. Empty in static rendering.
 pub fn query() -> String {
-    if !cfg!(target_arch = "wasm32") {
+    if !IS_IN_BROWSER {
         return String::new();
     }
     leptos::prelude::location().search().unwrap_or_default()

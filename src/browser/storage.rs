@@ -1,11 +1,13 @@
 //! `localStorage` and the tab's `sessionStorage`. Where the browser blocks them, as in a cross-site
 //! frame, nothing is stored.
 
+use super::IS_IN_BROWSER;
+
 /// The chosen language: `en`, `ko` or `zh-Hans`.
 pub const LANGUAGE: &str = "highwater.language";
 
 fn storage() -> Option<web_sys::Storage> {
-    if !cfg!(target_arch = "wasm32") {
+    if !IS_IN_BROWSER {
         return None;
     }
     web_sys::window()?.local_storage().ok()?
@@ -26,7 +28,7 @@ pub fn write(key: &str, value: Option<&str>) {
 }
 
 fn tab_storage() -> Option<web_sys::Storage> {
-    if !cfg!(target_arch = "wasm32") {
+    if !IS_IN_BROWSER {
         return None;
     }
     web_sys::window()?.session_storage().ok()?

@@ -3,7 +3,7 @@
 use highwater_i18n::say;
 use leptos::prelude::*;
 
-use crate::browser::scroll;
+use crate::browser::{IS_IN_BROWSER, scroll};
 use crate::components::playback::caption::CaptionView;
 use crate::components::playback::{PlaybackControls, use_frame_loop};
 use crate::i18n::use_text;
@@ -41,7 +41,7 @@ pub fn MoreSection(#[prop(optional)] open: bool, children: Children) -> impl Int
     view! {
         <details class="lesson-fold lesson-more" open=open>
             <summary on:click=reveal>{say!(text, LessonMore)}</summary>
-            {cfg!(target_arch = "wasm32").then(|| view! {
+            {IS_IN_BROWSER.then(|| view! {
                 <div class="player" role="group" aria-label=say!(text, PlayerName)>
                     <PlaybackControls />
                 </div>

@@ -5,7 +5,7 @@ use leptos::ev;
 use leptos::prelude::*;
 
 use crate::browser::observe::on_window;
-use crate::browser::storage;
+use crate::browser::{IS_IN_BROWSER, storage};
 
 #[derive(Clone, Copy)]
 pub struct SavedProgress(RwSignal<Progress>);
@@ -32,9 +32,7 @@ impl SavedProgress {
     }
 
     fn refresh(self) {
-        if cfg!(target_arch = "wasm32")
-            && let Some(json) = storage::read(STORAGE_KEY)
-        {
+        if IS_IN_BROWSER && let Some(json) = storage::read(STORAGE_KEY) {
             self.0.set(Progress::read(&json));
         }
     }

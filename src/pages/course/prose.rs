@@ -4,6 +4,7 @@ use highwater_i18n::say;
 use highwater_lessons::content::{Link, TraceLine};
 use leptos::prelude::*;
 
+use crate::browser::IS_IN_BROWSER;
 pub use crate::components::inline_code::inline;
 use crate::i18n::use_text;
 
@@ -26,8 +27,7 @@ pub fn Title(chapter: String, title: String) -> impl IntoView {
 /// The `target` attribute for a link to another page: `_blank` if this page is embedded in a frame,
 /// otherwise `None`.
 pub fn link_target_attribute() -> Option<&'static str> {
-    let embedded =
-        cfg!(target_arch = "wasm32") && crate::browser::root::attribute("data-embed").is_some();
+    let embedded = IS_IN_BROWSER && crate::browser::root::attribute("data-embed").is_some();
     embedded.then_some("_blank")
 }
 
@@ -84,7 +84,7 @@ pub fn Fold(
     open: Signal<bool>,
     children: ChildrenFn,
 ) -> impl IntoView {
-    let rendered = RwSignal::new(!cfg!(target_arch = "wasm32") && !needs_app);
+    let rendered = RwSignal::new(!IS_IN_BROWSER && !needs_app);
     let toggle =
         move |event| rendered.set(event_target::<web_sys::HtmlDetailsElement>(&event).open());
     view! {

@@ -13,7 +13,7 @@ use highwater_lessons::challenge::{has_no_effect, present};
 use leptos::prelude::*;
 
 use super::state::Game;
-use crate::browser::{click, focus};
+use crate::browser::{IS_IN_BROWSER, click, focus};
 use crate::i18n::use_text;
 
 /// A move that a challenge offers as a button, such as crashing broker 2. `script` is `action` as a
@@ -121,7 +121,7 @@ pub fn MoveButtons(game: Game, moves: Vec<AllowedMove>) -> impl IntoView {
         view! {
             <button
                 class="btn"
-                disabled=!cfg!(target_arch = "wasm32")
+                disabled=!IS_IN_BROWSER
                 aria-disabled=move || game.is_out_of_moves().to_string()
                 on:click=act
             >

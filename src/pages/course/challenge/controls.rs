@@ -8,11 +8,9 @@ use highwater_lessons::challenge::Attempt;
 use leptos::prelude::*;
 
 use super::state::Game;
-use crate::browser::focus;
+use crate::browser::{IS_IN_BROWSER, focus};
 use crate::components::segmented::Segmented;
 use crate::i18n::use_text;
-
-const IS_IN_BROWSER: bool = cfg!(target_arch = "wasm32");
 
 #[component]
 pub fn ChallengeSettings(game: Game) -> impl IntoView {

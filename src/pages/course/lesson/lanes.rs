@@ -8,6 +8,7 @@ use highwater_diagram::side::Side;
 use highwater_lessons::lanes::StepLanes;
 use leptos::prelude::*;
 
+use crate::browser::IS_IN_BROWSER;
 use crate::components::timelines::RunTimelines;
 use crate::components::timelines::charts::RunCharts;
 use crate::i18n::use_text;
@@ -55,7 +56,7 @@ pub fn LanesView(
 
     let size = Memo::new(|_| ChartSize::from(PlotSize::Compact));
     let pointer = RwSignal::new(None);
-    let is_still = Signal::derive(move || !cfg!(target_arch = "wasm32") || !is_finished.get());
+    let is_still = Signal::derive(move || !IS_IN_BROWSER || !is_finished.get());
     let count = lab.peek(|session| session.runs().count());
     let static_width = STATIC_WIDTHS[count - 1];
     let sides = Side::of_runs(count).map(

@@ -11,10 +11,8 @@ use leptos::prelude::*;
 
 use super::views::{ClipView, StepFigure};
 use super::walkthrough::WalkthroughPlayer;
-use crate::browser::fit;
+use crate::browser::{IS_IN_BROWSER, fit};
 use crate::store::{Lab, use_lab};
-
-const IS_IN_BROWSER: bool = cfg!(target_arch = "wasm32");
 
 /// The cluster, with a copy for each sentence of `player` and for some instants of the lanes.
 #[component]

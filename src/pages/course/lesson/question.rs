@@ -7,11 +7,10 @@ use leptos::prelude::*;
 use super::answer::StepAnswer;
 use super::player::StepPlayer;
 use super::walkthrough::{AnsweringSentence, Conclusion, Sentences};
+use crate::browser::IS_IN_BROWSER;
 use crate::components::question::Question;
 use crate::i18n::use_text;
 use crate::pages::course::prose::{Prose, Trace, inline};
-
-const IS_IN_BROWSER: bool = cfg!(target_arch = "wasm32");
 
 #[component]
 pub fn StepQuestion(

@@ -5,12 +5,10 @@ use highwater_lessons::clip::LessonClip;
 use highwater_lessons::content::{Setting, SettingValue};
 use leptos::prelude::*;
 
-use crate::browser::scroll;
+use crate::browser::{IS_IN_BROWSER, scroll};
 use crate::components::segmented::Segmented;
 use crate::pages::course::has_one_column;
 use crate::pages::course::prose::inline;
-
-const IS_IN_BROWSER: bool = cfg!(target_arch = "wasm32");
 
 #[derive(Clone, Copy)]
 pub struct SettingChoice {

@@ -12,7 +12,7 @@ use super::picture::StepPicture;
 use super::player::StepPlayer;
 use super::setting::{SettingChoice, SettingControl};
 use super::views::{FoldedView, StepFigure};
-use crate::browser::{fit, focus};
+use crate::browser::{IS_IN_BROWSER, fit, focus};
 use crate::components::cluster::{ClusterOverrides, ClusterView};
 use crate::components::lab_link::LabLink;
 use crate::components::playback::Playback;
@@ -22,8 +22,6 @@ use crate::i18n::use_text;
 use crate::pages::course::more::MoreSection;
 use crate::route::use_route;
 use crate::store::Lab;
-
-const IS_IN_BROWSER: bool = cfg!(target_arch = "wasm32");
 
 /// Shows a step's figure, or its sandbox. `children` are placed in the "More" section.
 #[component]

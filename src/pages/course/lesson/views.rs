@@ -8,6 +8,7 @@ use leptos::prelude::*;
 
 use super::decision::DecisionMarks;
 use super::walkthrough::SubjectMarks;
+use crate::browser::IS_IN_BROWSER;
 use crate::components::cluster::ClusterView;
 use crate::components::inspector::Inspector;
 use crate::components::messages::MessagesView;
@@ -16,8 +17,6 @@ use crate::i18n::use_text;
 use crate::pages::course::marks::cluster_extras;
 use crate::pages::course::prose::Fold;
 use crate::store::use_lab;
-
-const IS_IN_BROWSER: bool = cfg!(target_arch = "wasm32");
 
 /// The data needed to draw a lesson step's figure: an excerpt of the run, and the state of the
 /// step's question.

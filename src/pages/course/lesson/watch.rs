@@ -4,11 +4,9 @@ use highwater_i18n::say;
 use leptos::prelude::*;
 
 use super::player::StepPlayer;
-use crate::browser::scroll;
+use crate::browser::{IS_IN_BROWSER, scroll};
 use crate::i18n::use_text;
 use crate::pages::course::prose::Prose;
-
-const IS_IN_BROWSER: bool = cfg!(target_arch = "wasm32");
 
 /// Plays a finished step again, or a comparison that opens as a still picture.
 #[component]

@@ -8,9 +8,8 @@ use highwater_lessons::clip::LessonClip;
 use leptos::prelude::*;
 
 use super::WalkthroughPlayer;
+use crate::browser::IS_IN_BROWSER;
 use crate::i18n::use_text;
-
-const IS_IN_BROWSER: bool = cfg!(target_arch = "wasm32");
 
 /// The id of the listed sentence at `index`.
 pub fn text_id(index: usize) -> String {
