@@ -46,12 +46,12 @@ test("language and theme are stored in the released format and apply to every pa
 
 test("every page ends with the trademark line, and no widget does @phone", async ({ page }) => {
   const footer = page.locator("footer:visible");
-  for (const path of ["embed.html?v=1", "lessons/en/five-states/?embed"]) {
+  for (const path of ["embed.html?v=1", "lessons/en/unknown-outcome/?step=5&embed"]) {
     await open(page, path);
     await expect(page.getByText("Apache Kafka®")).toBeHidden();
   }
 
-  for (const path of ["", "lessons/en/", "lessons/en/five-states/", "check/en/", "import/en/", "evidence/en/", "gallery/en/", LAB]) {
+  for (const path of ["", "lessons/en/", "lessons/en/unknown-outcome/?step=5", "check/en/", "import/en/", "evidence/en/", "gallery/en/", LAB]) {
     await open(page, path);
     await expect(footer, path).toContainText(/Apache Kafka®.*not affiliated/);
     // A trial click fails if a bar covers the link.

@@ -11,7 +11,7 @@ const MAX_VALUE_CHARS: usize = 40;
 /// The page that the Next button returns to after the reader has retried a question.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ReturnPage {
-    /// The end of the same lesson.
+    /// The score at the end of the same lesson. On the last step, the reader has returned to it.
     Lesson,
     /// The recap page of the core lessons or of the whole course.
     Recap(RecapScope),
@@ -40,6 +40,8 @@ impl ReturnPage {
 pub struct Address {
     /// An existing step, from 1.
     pub step: usize,
+    /// Whether the URL names the step, which is otherwise the first.
+    pub names_step: bool,
     /// Whether the rest of the lesson is hidden.
     pub only: bool,
     /// Whether the step opens at its question, after any sentences that lead up to it.
@@ -76,6 +78,7 @@ impl Address {
             if let Some(step) = existing(number).filter(offered) {
                 return Address {
                     step,
+                    names_step: true,
                     only: true,
                     at_question: kind == "question",
                     retry: None,
@@ -97,6 +100,7 @@ impl Address {
 
         Address {
             step: step.unwrap_or(1),
+            names_step: step.is_some(),
             only: false,
             at_question: false,
             retry: get("retry").and_then(|name| ReturnPage::from_parameter_value(&name)),

@@ -135,6 +135,16 @@ impl Progress {
         }
     }
 
+    /// Records that a link without a step opened a lesson. It shows the first step, but the reader
+    /// has not chosen that one, so the lesson keeps its [place](Progress::place).
+    pub fn open(&mut self, entry: &Entry) {
+        let latest = self.seen(&entry.slug).pop();
+        self.visit(entry, 1);
+        if let Some(step) = latest {
+            self.visit(entry, step);
+        }
+    }
+
     /// Marks a lesson as finished, or a challenge as solved.
     pub fn finish(&mut self, slug: &str) {
         *self.field(slug, "done") = true.into();
@@ -174,11 +184,21 @@ impl Progress {
             (!was_visited_last, !entry.core, !entry.core && !is_started)
         })?;
 
-        let latest = self.seen(&entry.slug).pop();
-        let step = latest
-            .filter(|step| (1..entry.steps).contains(step))
-            .or_else(|| self.first_unopened(entry));
-        Some((entry, step.unwrap_or(1)))
+        Some((entry, self.place(entry).unwrap_or(1)))
+    }
+
+    /// The step at which a lesson resumes, if it is started and unfinished. After a jump to the last
+    /// step, that is the first one that the reader passed over.
+    pub fn place(&self, entry: &Entry) -> Option<usize> {
+        if self.is_done(&entry.slug) {
+            return None;
+        }
+        let latest = self.seen(&entry.slug).pop()?;
+        if (1..entry.steps).contains(&latest) {
+            Some(latest)
+        } else {
+            self.first_unopened(entry)
+        }
     }
 
     fn first_unopened(&self, entry: &Entry) -> Option<usize> {

@@ -60,10 +60,7 @@ fn Resume(entries: Vec<Entry>) -> impl IntoView {
             } else {
                 say!(text, CourseStart, name = entry.title)
             };
-            let href = match step {
-                1 => format!("{}/", entry.slug),
-                _ => format!("{}/?step={step}", entry.slug),
-            };
+            let href = step_href(&entry.slug, step);
             view! { <a class="btn main course-resume" href=href><span>{inline(&label)}</span></a> }
         });
 
@@ -91,8 +88,7 @@ fn CorePath(entries: Vec<Entry>) -> impl IntoView {
     let text = use_text();
     let minutes: usize = entries.iter().map(|entry| entry.minutes).sum();
     let links = entries.into_iter().map(|entry| {
-        let href = format!("{}/", entry.slug);
-        view! { <li><a href=href>{inline(&entry.title)}</a>" "<DoneBadge entry /></li> }
+        view! { <li><EntryLink entry=entry.clone() />" "<ProgressBadge entry /></li> }
     });
 
     view! {
@@ -109,7 +105,6 @@ fn CorePath(entries: Vec<Entry>) -> impl IntoView {
 fn Card(entry: Entry) -> impl IntoView {
     let text = use_text();
     let challenge = entry.is_challenge();
-    let href = format!("{}/", entry.slug);
     let tag = if challenge {
         Some(say!(text, Challenge))
     } else {
@@ -120,16 +115,48 @@ fn Card(entry: Entry) -> impl IntoView {
 
     view! {
         <li class="course-card" class:course-challenge=challenge>
-            <a href=href>{inline(&entry.title)}</a>
+            <EntryLink entry=entry.clone() />
             <p>{inline(&entry.description)}</p>
             {(!topics.is_empty()).then(|| view! { <p class="course-topics">{topics}</p> })}
             <p class="course-meta">
                 {tag.map(|tag| view! { <b class="course-tag">{tag}</b> })}
                 {say!(text, CourseMinutes, n = entry.minutes)}
-                <DoneBadge entry />
+                <ProgressBadge entry />
             </p>
         </li>
     }
+}
+
+/// The link to a lesson or challenge. A started lesson opens where the reader left it.
+#[component]
+fn EntryLink(entry: Entry) -> impl IntoView {
+    let progress = use_progress();
+    let title = inline(&entry.title);
+    let href = move || {
+        let place = progress.with(|progress| progress.place(&entry));
+        step_href(&entry.slug, place.unwrap_or(1))
+    };
+    view! { <a href=href>{title}</a> }
+}
+
+fn step_href(slug: &str, step: usize) -> String {
+    match step {
+        1 => format!("{slug}/"),
+        _ => format!("{slug}/?step={step}"),
+    }
+}
+
+/// Shows where a started lesson resumes, or that it is done.
+#[component]
+fn ProgressBadge(entry: Entry) -> impl IntoView {
+    let text = use_text();
+    let progress = use_progress();
+    let done = view! { <DoneBadge entry=entry.clone() /> };
+    let place = move || {
+        let n = progress.with(|progress| progress.place(&entry))?;
+        Some(view! { <b class="course-place">{say!(text, CoursePlace, n, all = entry.steps)}</b> })
+    };
+    view! { {place}{done} }
 }
 
 #[component]

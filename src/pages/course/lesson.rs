@@ -33,7 +33,7 @@ use highwater_lessons::content::Lesson;
 use leptos::prelude::*;
 
 use super::prose::{Title, inline};
-use crate::browser::root;
+use crate::browser::{IS_IN_BROWSER, root};
 use crate::i18n::use_text;
 use experiment::ExperimentSection;
 use navigation::Navigator;
@@ -42,7 +42,6 @@ use step::Step;
 
 #[component]
 pub fn LessonPage(lesson: Lesson) -> impl IntoView {
-    let is_in_browser = cfg!(target_arch = "wasm32");
     let chapter = lesson.chapter.clone();
     let title = lesson.entry.title.clone();
     let count = lesson.steps.len();
@@ -50,7 +49,7 @@ pub fn LessonPage(lesson: Lesson) -> impl IntoView {
     let navigator = Navigator::new(lesson);
 
     let shown_steps = move || {
-        if is_in_browser {
+        if IS_IN_BROWSER {
             navigator.step()..=navigator.step()
         } else {
             1..=count
@@ -58,10 +57,11 @@ pub fn LessonPage(lesson: Lesson) -> impl IntoView {
     };
 
     let shows_last_step = Memo::new(move |_| shown_steps().contains(&count));
-    // The site's footer follows an experiment. Any other step has the notice in its own text.
+    // A step fills the window, so the site's footer can only follow an experiment. Without one, the
+    // last step has a footer of its own.
     let has_experiment = navigator.lesson.read_value().experiment.is_some();
-    let has_notice = move || !is_in_browser || !has_experiment || !shows_last_step.get();
-    Effect::new(move || root::set_attribute("data-step-notice", has_notice().then_some("")));
+    let is_step_alone = move || !IS_IN_BROWSER || !has_experiment || !shows_last_step.get();
+    Effect::new(move || root::set_attribute("data-step-alone", is_step_alone().then_some("")));
 
     let experiment = move || {
         let lesson = navigator.lesson.read_value();
@@ -71,15 +71,15 @@ pub fn LessonPage(lesson: Lesson) -> impl IntoView {
         let next_in_chapter = lesson.next_in_chapter.clone();
         shows_last_step
             .get()
-            .then(|| view! { <ExperimentSection slug experiment next next_in_chapter /> })
+            .then(|| view! { <ExperimentSection slug experiment next next_in_chapter fills_window=navigator.has_bar() /> })
     };
 
     view! {
         <main
             id="main"
             class="lesson"
-            class:lesson-with-notice=has_notice
-            class:lesson-static=!is_in_browser
+            class:lesson-step-alone=is_step_alone
+            class:lesson-static=!IS_IN_BROWSER
             aria-labelledby=move || format!("heading-{}", navigator.step())
         >
             {move || navigator.error().map(|error| view! {
@@ -95,7 +95,7 @@ pub fn LessonPage(lesson: Lesson) -> impl IntoView {
             >
                 {inline(&whole_lesson_label)}
             </a>
-            {(!is_in_browser).then(|| view! {
+            {(!IS_IN_BROWSER).then(|| view! {
                 <footer class="lesson-footer lesson-without-app">
                     <ReferenceSection navigator />
                 </footer>

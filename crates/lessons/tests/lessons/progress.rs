@@ -1,10 +1,13 @@
 //! When a lesson is done, and where the course continues.
 
+use std::fs;
+
 use highwater_lab::question::Response;
 use highwater_lessons::content::Entry;
-use highwater_lessons::progress::{Grade, Progress};
+use highwater_lessons::progress::{Grade, Progress, STORAGE_KEY};
+use serde_json::Value;
 
-use super::{chapters, lesson};
+use super::{chapters, lesson, root};
 
 const FIRST: &str = "first-ten-minutes";
 
@@ -50,6 +53,56 @@ fn a_look_at_another_lesson_does_not_leave_the_core_path() {
             assert_eq!(resume(&progress).0, pair[1].slug, "{}", linked.slug);
         }
     }
+}
+
+#[test]
+fn a_started_lesson_keeps_its_place_when_a_link_opens_it_without_a_step() {
+    let entry = &lesson(FIRST).entry;
+    let mut progress = Progress::default();
+    assert_eq!(progress.place(entry), None);
+    progress.open(entry);
+    assert_eq!(progress.place(entry), Some(1));
+
+    (2..=4).for_each(|step| progress.visit(entry, step));
+    progress.open(&lesson("unclean-election").entry);
+    progress.open(entry);
+    assert_eq!(progress.place(entry), Some(4));
+    assert_eq!(resume(&progress), (FIRST.to_owned(), 4));
+
+    (5..=entry.steps).for_each(|step| progress.visit(entry, step));
+    assert_eq!(progress.place(entry), None);
+}
+
+#[test]
+fn a_finished_experiment_adds_one_field_to_the_progress_of_every_release() {
+    let folder = root().join("crates/lessons/tests/lessons/released");
+    let mut releases = 0;
+    for file in fs::read_dir(folder).unwrap().map(|it| it.unwrap().path()) {
+        if file.extension().is_none_or(|it| it != "json") {
+            continue;
+        }
+        let storage: Value = serde_json::from_slice(&fs::read(&file).unwrap()).unwrap();
+        let Some(saved) = storage[STORAGE_KEY].as_str() else {
+            continue;
+        };
+        let mut expected: Value = serde_json::from_str(saved).unwrap();
+        let mut progress = Progress::read(saved);
+        assert_eq!(progress.to_json(), expected.to_string(), "{file:?}");
+
+        for entry in entries() {
+            assert!(!progress.is_experiment_done(&entry.slug), "{file:?}");
+            let place = progress.place(&entry);
+            progress.finish_experiment(&entry.slug);
+            expected[&entry.slug]["experiment"] = true.into();
+
+            let reopened = Progress::read(&progress.to_json());
+            assert!(reopened.is_experiment_done(&entry.slug), "{file:?}");
+            assert_eq!(reopened.place(&entry), place, "{file:?}");
+        }
+        assert_eq!(progress.to_json(), expected.to_string(), "{file:?}");
+        releases += 1;
+    }
+    assert!(releases >= 10, "{releases}");
 }
 
 #[test]

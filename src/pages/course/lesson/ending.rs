@@ -8,6 +8,7 @@ use highwater_lessons::progress::Grade;
 use leptos::prelude::*;
 
 use super::navigation::Navigator;
+use crate::browser::{IS_IN_BROWSER, scroll};
 use crate::i18n::use_text;
 use crate::pages::course::progress::use_progress;
 use crate::pages::course::prose::{inline, link_target_attribute};
@@ -21,7 +22,7 @@ pub fn Ending(navigator: Navigator, finished: Signal<bool>) -> impl IntoView {
     let has_links = lesson.experiment.is_none();
     let next_in_chapter = lesson.next_in_chapter.clone().map(|link| {
         view! {
-            <p class="lesson-ending" hidden=move || cfg!(target_arch = "wasm32") && !finished.get()>
+            <p class="lesson-ending" hidden=move || IS_IN_BROWSER && !finished.get()>
                 <a href=link.href target=link_target_attribute()>{inline(&link.label)}</a>
             </p>
         }
@@ -52,6 +53,15 @@ fn ScoreSummary(navigator: Navigator, finished: Signal<bool>) -> impl IntoView {
     let progress = use_progress();
     let lesson = navigator.lesson;
 
+    // Only a reader who is new to the last step has to play it first.
+    let is_revisit = navigator.seen().contains(&lesson.read_value().steps.len());
+    let is_target = navigator.opens_at_score();
+    let is_shown = move || is_revisit || is_target || finished.get();
+    let element = NodeRef::new();
+    if is_target {
+        scroll::reveal(element);
+    }
+
     let score = move || {
         let entry = &lesson.read_value().entry;
         let n = progress.with(|progress| progress.score(entry));
@@ -61,7 +71,7 @@ fn ScoreSummary(navigator: Navigator, finished: Signal<bool>) -> impl IntoView {
     let rows = questions.map(|solution| view! { <QuestionResultRow navigator solution /> });
 
     view! {
-        <div class="lesson-ending lesson-score lesson-live" hidden=move || !finished.get()>
+        <div class="lesson-ending lesson-score lesson-live" hidden=move || !is_shown() node_ref=element>
             <h3>{score}</h3>
             <ul class="lesson-results">{rows.collect_view()}</ul>
         </div>

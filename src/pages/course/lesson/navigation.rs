@@ -8,24 +8,24 @@ use leptos::prelude::*;
 use wasm_bindgen::JsValue;
 
 use crate::browser::observe::on_window;
-use crate::browser::{focus, root};
+use crate::browser::{IS_IN_BROWSER, focus, root};
 use crate::i18n::use_text;
-use crate::pages::course::progress::use_progress;
+use crate::pages::course::progress::{SavedProgress, use_progress};
 
 #[derive(Clone, Copy)]
 pub struct Navigator {
     pub lesson: StoredValue<Lesson>,
     address: RwSignal<Address>,
+    progress: SavedProgress,
 }
 
 impl Navigator {
     pub fn new(lesson: Lesson) -> Navigator {
         let text = use_text();
-        let progress = use_progress();
         let lesson = StoredValue::new(lesson);
 
         let read = move || {
-            let [search, hash] = if cfg!(target_arch = "wasm32") {
+            let [search, hash] = if IS_IN_BROWSER {
                 [location().search(), location().hash()].map(Result::unwrap_or_default)
             } else {
                 Default::default()
@@ -40,18 +40,35 @@ impl Navigator {
             }
         });
 
-        let visit = move || {
-            let step = address.read_untracked().step;
-            progress.update(|progress| progress.visit(&lesson.read_value().entry, step));
-        };
-        Effect::new(move || {
-            root::set_attribute("data-only", address.read().only.then_some(""));
-            visit();
-        });
-        // The back button can restore this page after another lesson has become the current one.
-        on_window(ev::pageshow, move |_| visit());
+        Effect::new(move || root::set_attribute("data-only", address.read().only.then_some("")));
 
-        Navigator { lesson, address }
+        let navigator = Navigator {
+            lesson,
+            address,
+            progress: use_progress(),
+        };
+        // The back button can restore this page after another lesson has become the current one.
+        on_window(ev::pageshow, move |_| navigator.record_visit());
+        navigator
+    }
+
+    /// Saves the current step in the reader's progress.
+    pub fn record_visit(self) {
+        let entry = &self.lesson.read_value().entry;
+        let address = self.address.get_untracked();
+        self.progress.update(|progress| {
+            if address.names_step {
+                progress.visit(entry, address.step);
+            } else {
+                progress.open(entry);
+            }
+        });
+    }
+
+    /// The steps whose visit has been recorded.
+    pub fn seen(self) -> Vec<usize> {
+        let slug = &self.lesson.read_value().entry.slug;
+        untrack(|| self.progress.with(|progress| progress.seen(slug)))
     }
 
     /// The number of the current step, counted from 1. Reactive.
@@ -62,7 +79,7 @@ impl Navigator {
     /// Whether the lesson fills its window, with the buttons in a bar at the bottom. A frame, a
     /// step that is shown alone and the static page have them inline.
     pub fn has_bar(self) -> bool {
-        cfg!(target_arch = "wasm32")
+        IS_IN_BROWSER
             && root::attribute("data-embed").is_none()
             && self.address.try_with_untracked(|it| it.only) == Some(false)
     }
@@ -78,6 +95,13 @@ impl Navigator {
     /// The page that sent the reader here to retry a question, and to which Next returns. Reactive.
     pub fn return_page(self) -> Option<ReturnPage> {
         self.address.read().retry
+    }
+
+    /// Whether the reader has come back to the last step for the score, after retrying a question.
+    pub fn opens_at_score(self) -> bool {
+        let address = self.address.read_untracked();
+        address.retry == Some(ReturnPage::Lesson)
+            && address.step == self.lesson.read_value().steps.len()
     }
 
     /// Handles a click on a link to a step.
@@ -96,6 +120,7 @@ impl Navigator {
 
         self.address.set(Address {
             step,
+            names_step: true,
             only: false,
             at_question: false,
             retry,
@@ -111,9 +136,8 @@ impl Navigator {
 #[component]
 pub fn StepList(navigator: Navigator, current: usize) -> impl IntoView {
     let text = use_text();
-    let progress = use_progress();
     let lesson = navigator.lesson.read_value();
-    let seen = untrack(|| progress.with(|progress| progress.seen(&lesson.entry.slug)));
+    let seen = navigator.seen();
 
     let links = (1_usize..).zip(&lesson.steps).map(|(number, step)| {
         // Hide the heading of a later step that the reader has not seen, because it may reveal an

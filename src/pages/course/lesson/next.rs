@@ -15,21 +15,28 @@ use crate::pages::course::prose::{inline, link_target_attribute};
 /// Where [`NextButton`] leads.
 #[derive(Clone, Copy)]
 enum Destination {
-    Step(usize),
+    Step(usize, Option<ReturnPage>),
     Experiment,
     OtherPage,
 }
 
 /// The link to the next step, the experiment or the next page.
 #[component]
-pub fn NextButton(navigator: Navigator, current: usize, is_main: bool) -> impl IntoView {
+pub fn NextButton(
+    navigator: Navigator,
+    current: usize,
+    is_main: bool,
+    /// Whether the link ignores presses.
+    #[prop(optional, into)]
+    is_disabled: Signal<bool>,
+) -> impl IntoView {
     let text = use_text();
     let lesson = navigator.lesson.read_value();
     let last = lesson.steps.len();
 
-    let to_step = |step: usize, label| {
+    let to_step = |step: usize, retry, label| {
         let href = format!("#step-{step}");
-        (Link { label, href }, Destination::Step(step))
+        (Link { label, href }, Destination::Step(step, retry))
     };
     let (next, destination) = match untrack(|| navigator.return_page()) {
         Some(ReturnPage::Recap(scope)) => {
@@ -41,8 +48,8 @@ pub fn NextButton(navigator: Navigator, current: usize, is_main: bool) -> impl I
             Some(experiment) => (link_to(experiment), Destination::Experiment),
             None => (lesson.next.clone(), Destination::OtherPage),
         },
-        Some(ReturnPage::Lesson) => to_step(last, say!(text, LessonBackToScore)),
-        None => to_step(current + 1, say!(text, LessonNext)),
+        retry @ Some(ReturnPage::Lesson) => to_step(last, retry, say!(text, LessonBackToScore)),
+        None => to_step(current + 1, None, say!(text, LessonNext)),
     };
 
     let target = if matches!(destination, Destination::OtherPage) {
@@ -51,20 +58,20 @@ pub fn NextButton(navigator: Navigator, current: usize, is_main: bool) -> impl I
         None
     };
     let advance = move |event: ev::MouseEvent| match destination {
-        _ if click::is_second(&event) => event.prevent_default(),
-        Destination::Step(step) => navigator.follow_step_link(step, None, &event),
+        _ if click::is_second(&event) || is_disabled.get_untracked() => event.prevent_default(),
+        Destination::Step(step, retry) => navigator.follow_step_link(step, retry, &event),
         Destination::Experiment => scroll_to_experiment(&event),
         Destination::OtherPage => {}
     };
 
     view! {
         <a
-            id=format!("next-{current}")
             class="btn"
             class:main=is_main
             class:lesson-main=is_main
             href=next.href
             target=target
+            aria-disabled=move || is_disabled.get().then_some("true")
             on:click=advance
         >
             <span>{inline(&next.label)}</span>

@@ -22,15 +22,13 @@ use super::walkthrough::{
     Announcer, Caption, Conclusion, Sentences, SubjectMarks, follow_walkthrough,
 };
 use super::watch::OutcomeExplanation;
-use crate::browser::focus;
 use crate::browser::observe::on_window;
+use crate::browser::{IS_IN_BROWSER, focus};
 use crate::components::cluster::ClusterOverrides;
 use crate::components::footer::Footer;
 use crate::i18n::use_text;
 use crate::pages::course::has_one_column;
 use crate::pages::course::prose::{Prose, Trace, inline};
-
-const IS_IN_BROWSER: bool = cfg!(target_arch = "wasm32");
 
 #[component]
 pub fn Step(navigator: Navigator, number: usize) -> impl IntoView {
@@ -50,6 +48,7 @@ pub fn Step(navigator: Navigator, number: usize) -> impl IntoView {
         setting,
     } = lesson.steps[number - 1].clone();
     let setting = setting.map(SettingChoice::new);
+    Effect::new(move || navigator.record_visit());
 
     let asked = prediction.map(|prediction| {
         let answer = StepAnswer::restore(lesson.entry.slug.clone(), number, &prediction.question);
@@ -61,8 +60,9 @@ pub fn Step(navigator: Navigator, number: usize) -> impl IntoView {
 
     // `action` labels the question's submit button, or else a button that starts playback.
     let has_watch_button = asked.is_none() && action.is_some();
+    let opens_at_score = navigator.opens_at_score();
     // A walkthrough waits for its own Continue button, so it counts as started.
-    let started = RwSignal::new(!has_watch_button || clip.walkthrough.is_some());
+    let started = RwSignal::new(!has_watch_button || clip.walkthrough.is_some() || opens_at_score);
     let is_still_comparison = (comparison.is_some() || setting.is_some()) && !has_watch_button;
     let has_message = clip
         .walkthrough
@@ -78,7 +78,7 @@ pub fn Step(navigator: Navigator, number: usize) -> impl IntoView {
     let clip = StoredValue::new(clip);
     let is_answered = answer.is_some() && !unanswered.get_untracked();
     let waits_for_reader = Memo::new(move |_| unanswered.get() || !started.get());
-    let skips_walkthrough = is_answered || navigator.opens_at_question();
+    let skips_walkthrough = is_answered || opens_at_score || navigator.opens_at_question();
     let player = StepPlayer::new(clip, waits_for_reader.into(), skips_walkthrough);
     let StepPlayer {
         finished,
@@ -142,8 +142,8 @@ pub fn Step(navigator: Navigator, number: usize) -> impl IntoView {
     let is_before_sentences =
         move || walkthrough.is_some_and(|own| own.has_caption() && own.marked.get().is_none());
     let is_last = number == lesson.steps.len();
-    let offers_sandbox = is_last && lesson.experiment.is_none();
-    let has_notice = navigator.has_bar() && (!is_last || lesson.experiment.is_none());
+    let ends_lesson = is_last && lesson.experiment.is_none();
+    let has_notice = ends_lesson && navigator.has_bar();
     view! {
         <section
             class="lesson-step"
@@ -177,7 +177,7 @@ pub fn Step(navigator: Navigator, number: usize) -> impl IntoView {
                 caption
                 setting
                 in_sandbox
-                offers_sandbox
+                offers_sandbox=ends_lesson
             >
                 {IS_IN_BROWSER.then(|| view! { " "<ShareStepButton navigator /> })}
                 {settings.as_deref().map(|settings| view! {
