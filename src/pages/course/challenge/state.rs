@@ -33,8 +33,8 @@ pub struct Game {
     /// Whether the current moves have solved the challenge. The reader may have changed a setting
     /// since, as an explanation invites.
     pub was_solved: Signal<bool>,
-    /// Whether the attempt is the learner's own. The shown solution is not, and neither is a link's
-    /// attempt at a challenge that the learner has not solved.
+    /// Whether the attempt is the learner's own. A solution that was shown, or that a link brought
+    /// to an unsolved challenge, is not. Neither is any edit of it, until the learner starts over.
     pub counts: RwSignal<bool>,
     /// The missed goal that the picture is about, by index, and the moment that decides it.
     pub decided: Memo<Option<(usize, Instant)>>,
@@ -98,8 +98,9 @@ impl Game {
             errors: RwSignal::new(errors),
             progress: use_progress(),
         };
-        game.counts.set(untrack(|| game.is_done()));
         game.simulate_attempt(attempt);
+        let is_own = untrack(|| game.is_done() || !game.is_solved());
+        game.counts.set(is_own);
 
         Effect::new(move || {
             let won = || game.is_solved() && at_end.read().iter().all(Option::is_none);
@@ -128,12 +129,14 @@ impl Game {
         self.lab.playhead.get().at >= present(&self.lab.run.get()).at
     }
 
-    /// Edits the attempt and jumps to its result. Saves the challenge as solved if every goal is
-    /// met.
+    /// Edits the attempt and jumps to its result. Saves the challenge as solved if the attempt
+    /// counts and meets every goal.
     pub fn edit_attempt(self, change: impl FnOnce(&mut Attempt)) {
         let mut attempt = self.attempt.get_untracked();
         change(&mut attempt);
-        self.counts.set(true);
+        if attempt == Attempt::default() {
+            self.counts.set(true);
+        }
         self.simulate_and_update_url(attempt);
 
         let met = self
@@ -141,7 +144,7 @@ impl Game {
             .read_value()
             .rules
             .grade(&self.lab.run.get_untracked());
-        if !met.contains(&false) {
+        if self.counts.get_untracked() && !met.contains(&false) {
             self.progress
                 .update(|progress| progress.finish(&self.challenge.read_value().entry.slug));
         }
