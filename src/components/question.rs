@@ -7,11 +7,9 @@ use highwater_lab::question::{self as model, Mode, Response};
 use leptos::prelude::*;
 use leptos::{ev, html};
 
-use crate::browser::scroll;
+use crate::browser::{IS_IN_BROWSER, scroll};
 use crate::components::inline_code::inline;
 use crate::i18n::use_text;
-
-const IS_IN_BROWSER: bool = cfg!(target_arch = "wasm32");
 
 #[derive(Clone, Copy)]
 struct QuestionForm {
@@ -61,8 +59,8 @@ impl QuestionForm {
 
     fn submit(self) {
         let picks = self.picks.get_untracked();
-        if self.question.read_value().accepts(&picks) {
-            self.respond(Response::Picked(picks));
+        if let Some(answer) = self.question.read_value().answer_of(&picks) {
+            self.respond(Response::Picked(answer));
         } else {
             self.incomplete.set(true);
             scroll::reveal(self.status);
@@ -120,7 +118,7 @@ pub fn Question(
     let mode = question.mode;
     let picks = picks.unwrap_or_else(|| RwSignal::new(question.initial_picks()));
     if let Some(Response::Picked(saved)) = response.get_untracked() {
-        picks.set(saved);
+        picks.set(question.picks_of(&saved));
     }
     let form = QuestionForm {
         question: StoredValue::new(question),
@@ -194,11 +192,14 @@ pub fn Question(
 #[component]
 fn ChoiceInputs(form: QuestionForm, name: String) -> impl IntoView {
     let text = use_text();
-    let model::Question {
-        mode,
-        choices,
-        solution,
-    } = form.question.get_value();
+    let question = form.question.get_value();
+    let mode = question.mode;
+    let solution = question.picks_of(&question.solution);
+    let none = question.none_pick().map(|_| model::Choice {
+        label: say!(text, QuestionNone),
+        reason: String::new(),
+    });
+    let choices = question.choices.into_iter().chain(none);
 
     // Not a <form>: a sandbox without allow-forms blocks submission.
     let submit_on_enter = move |event: ev::KeyboardEvent| {
@@ -207,12 +208,10 @@ fn ChoiceInputs(form: QuestionForm, name: String) -> impl IntoView {
         }
     };
 
-    let choices = choices.into_iter().enumerate().map(|(index, choice)| {
+    let choices = choices.enumerate().map(|(index, choice)| {
         let choose = move |event: ev::Event| {
-            let mut picks = form.picks.write();
-            // A radio button replaces the selection, while a checkbox changes only its own choice.
-            picks.retain(|pick| mode == Mode::Many && *pick != index);
-            picks.extend(event_target_checked(&event).then_some(index));
+            let question = form.question.read_value();
+            question.pick(&mut form.picks.write(), index, event_target_checked(&event));
         };
         let is_correct = solution.contains(&index);
         let is_picked = move || form.picks.read().contains(&index);

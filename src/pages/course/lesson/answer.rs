@@ -26,11 +26,11 @@ impl StepAnswer {
             .write_value()
             .take(&format!("question-{step}"));
         let response = RwSignal::new(match draft.as_ref().filter(|draft| draft.submitted) {
-            Some(draft) if question.accepts(&draft.picks) => {
-                Some(Response::Picked(draft.picks.clone()))
-            }
             // The static page shows the solution even if the submitted answer is incomplete.
-            Some(_) => Some(Response::Revealed),
+            Some(draft) => {
+                let answer = question.answer_of(&draft.picks);
+                Some(answer.map_or(Response::Revealed, Response::Picked))
+            }
             None => untrack(|| progress.with(|progress| progress.response(&slug, step, question))),
         });
 
