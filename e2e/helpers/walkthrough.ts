@@ -7,11 +7,11 @@ export const caption = (scope: Page | FrameLocator): Locator => scope.locator(".
 export const decisionLines = (scope: Page | FrameLocator): Locator => scope.locator(".decision-line:visible");
 export const subjects = (scope: Page | FrameLocator): Locator => scope.locator("[data-subject]:visible");
 /** The button that starts or continues a walkthrough, in any language. */
-export const continueButton = (scope: Page | FrameLocator): Locator => scope.locator("button[id^=continue-]");
+export const continueButton = (scope: Page | FrameLocator): Locator => scope.locator(".lesson-walk :is([data-action=start], [data-action=continue])");
 /** The button that submits an answer, in the bar or in the question. */
-export const submitButton = (scope: Page | FrameLocator): Locator => scope.locator("button[id^=submit-], .question button.main");
+export const submitButton = (scope: Page | FrameLocator): Locator => scope.locator("[data-action=submit], .question button.main");
 /** The button that stands in for the main one while part of the step is below the screen. */
-export const scrollCue = (scope: Page | Locator): Locator => scope.locator("button[id^=cue-]");
+export const scrollCue = (scope: Page | Locator): Locator => scope.locator("[data-action=scroll-to-question], [data-action=read-on]");
 export const runResults = (scope: Page | FrameLocator): Locator => scope.locator(".lesson-run-result:visible");
 
 /** Waits for the scrolling and the move of the focus that follow a click. */

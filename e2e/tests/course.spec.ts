@@ -618,7 +618,7 @@ async function scrollToQuestion(page: Page): Promise<void> {
 async function playByKeyboard(page: Page): Promise<boolean> {
   await scrollToQuestion(page);
   const choice = page.locator(".question input:enabled:visible").first();
-  const start = page.locator("button.lesson-main:not([id^=cue-])");
+  const start = page.locator("button.lesson-main:not([data-action=scroll-to-question], [data-action=read-on])");
   if (!(await start.count())) return false;
   if (await choice.count()) {
     await tabTo(page, choice);

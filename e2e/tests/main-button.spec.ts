@@ -42,7 +42,7 @@ test("Next takes the focus from the scroll cue when the reader scrolls by other 
   await scrollCue(page).focus();
   // One jump passes the whole step, as End does without smooth scrolling.
   await page.evaluate(() => scrollTo({ top: document.body.scrollHeight, behavior: "instant" }));
-  await expect(page.locator("#next-4")).toBeFocused();
+  await expect(page.getByRole("link", { name: /^Experiment/ })).toBeFocused();
 });
 
 for (const reducedMotion of ["reduce", "no-preference"] as const) {

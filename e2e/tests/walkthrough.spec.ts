@@ -36,6 +36,7 @@ test("the keyboard alone answers, and then walks forwards and backwards", async 
   await expect(next(page)).toBeHidden();
   await press("Enter");
   await press("Enter", 3_200);
+  await press("Enter", 100);
   await expect(next(page)).toBeFocused();
   await expect(page.getByText(/dropped$/).filter({ visible: true })).toHaveText([/ack of m2/, /m3/]);
   await expect(button(page, "Replay")).toHaveCount(0);

@@ -81,7 +81,7 @@ test("a click on a lesson's chart selects the time under it in WebKit @full", as
 
   await driver("url", { url: `${baseURL}lessons/en/first-ten-minutes/?step=8` });
   await expect.poll(() => read("document.documentElement.dataset.app"), { timeout: 40_000 }).toBe("ready");
-  await press("#continue-8");
+  await press("button.lesson-main");
   await press(".walk-skip:enabled");
   const plot = find(".lesson-lanes [role=slider]");
   await expect.poll(() => read(`!!${plot}`)).toBe(true);

@@ -34,6 +34,26 @@ pub enum MainAction {
     Next,
 }
 
+impl MainAction {
+    /// A name that is the same in every language.
+    pub fn name(self) -> &'static str {
+        match self {
+            MainAction::Start => "start",
+            MainAction::Continue => "continue",
+            MainAction::ScrollToQuestion => "scroll-to-question",
+            MainAction::Submit => "submit",
+            MainAction::SkipToOutcome => "skip",
+            MainAction::ReadOn => "read-on",
+            MainAction::Next => "next",
+        }
+    }
+
+    /// Whether it only scrolls down the page.
+    pub fn scrolls(self) -> bool {
+        matches!(self, MainAction::ScrollToQuestion | MainAction::ReadOn)
+    }
+}
+
 impl StepState {
     pub fn main_action(self) -> MainAction {
         match self.playback {

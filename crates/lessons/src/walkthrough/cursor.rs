@@ -45,14 +45,15 @@ impl Phase {
 pub struct Cursor {
     /// The number of sentences that have appeared.
     pub shown: usize,
-    /// The number of sentences that the reader has left behind, or all once the last has played.
+    /// The number of sentences that the reader has left behind, or all once it is complete.
     /// Going back does not lower it.
     pub played: usize,
     /// The index of the sentence that the reader last went to. `None` at the opening and at the
     /// question.
     pub sentence: Option<usize>,
     pub phase: Phase,
-    /// Whether the picture has reached the last sentence's moment. Going back does not reset it.
+    /// Whether the reader has gone on from the last sentence. Time alone never sets it, so Continue
+    /// cannot turn into Next under the pointer. Going back does not reset it.
     pub is_complete: bool,
 }
 
@@ -94,18 +95,22 @@ impl Cursor {
                 session.play_within(moment.instant(), MESSAGE_TRAVEL_MS..=MESSAGE_TRAVEL_MS);
                 self.phase = Phase::Travelling;
             }
-            _ => self.jump(walkthrough, index, session),
+            _ => self.rest(walkthrough, index, session),
         }
     }
 
-    /// Shows the sentence at `index` and its moment at once.
+    /// Shows the sentence at `index` and its moment at once, because the reader asked for it.
     pub fn jump(&mut self, walkthrough: &Walkthrough, index: usize, session: &mut Session) {
         self.show(index);
-        self.phase = Phase::Resting;
+        self.rest(walkthrough, index, session);
         self.is_complete |= self.shown == walkthrough.moments.len();
         if self.is_complete {
             self.played = self.shown;
         }
+    }
+
+    fn rest(&mut self, walkthrough: &Walkthrough, index: usize, session: &mut Session) {
+        self.phase = Phase::Resting;
         session.apply(Command::Seek(walkthrough.moments[index].instant()));
     }
 

@@ -73,11 +73,11 @@ fn every_walkthrough_rests_at_each_moment_forwards_and_backwards() {
                 session.set_until(Some(step.clip.end.into()));
                 session.apply(Command::Seek(step.clip.pause.into()));
             }
-            assert!(!cursor.is_complete);
             let moves = session.playhead() < moment.instant() || moment.message().is_some();
             let time = play(walkthrough, index, &mut cursor, &mut session);
             assert_eq!((1_000.0..=3_000.0).contains(&time), moves, "{time}");
-            assert_eq!(cursor.played, index + usize::from(cursor.is_complete));
+            assert_eq!(cursor.played, index);
+            assert!(!cursor.is_complete, "only a press ends a walkthrough");
             assert_rests_at(step, index, cursor, &session);
         }
         for index in (0..walkthrough.moments.len()).rev() {

@@ -1,5 +1,6 @@
 //! A step's buttons: Back, Skip or Replay, and the main button.
 
+use gloo_timers::callback::Timeout;
 use highwater_i18n::say;
 use highwater_lessons::main_action::{MainAction, StepState};
 use leptos::ev;
@@ -11,11 +12,11 @@ use super::next::NextButton;
 use super::player::StepPlayer;
 use super::scroll_cue::{ScrollCue, ScrollCueTarget};
 use super::watch::ReplayButton;
-use crate::browser::{click, focus};
+use crate::browser::{IS_IN_BROWSER, click, focus};
 use crate::i18n::use_text;
 
-const IS_IN_BROWSER: bool = cfg!(target_arch = "wasm32");
-
+/// The time in ms that a reader needs to notice that the main button has changed.
+const REACTION_MS: u32 = 500;
 /// The selector of the main button.
 pub const MAIN_BUTTON: &str = ".lesson-main";
 /// The places for the focus when its button has gone. A step that is shown alone ends without a main
@@ -39,6 +40,8 @@ pub struct StepControls {
     started: RwSignal<bool>,
     cue: ScrollCue,
     action: Memo<MainAction>,
+    /// Whether Next has only just replaced Skip, so that a press on it was meant for Skip.
+    has_just_played: Signal<bool>,
 }
 
 impl StepControls {
@@ -76,6 +79,7 @@ impl StepControls {
             started,
             cue,
             action,
+            has_just_played: has_just_played(player),
         }
     }
 
@@ -106,6 +110,19 @@ impl StepControls {
             walkthrough.handle_key(event);
         }
     }
+}
+
+/// Turns true for [`REACTION_MS`] when playback in one go ends.
+fn has_just_played(player: StepPlayer) -> Signal<bool> {
+    let is_playing = Memo::new(move |_| player.playing_outcome.get() && player.lab.playing.get());
+    let is_recent = RwSignal::new(false);
+    // The effect owns the timer, so a new playback or the end of the step cancels it.
+    let on_change = move |is_playing: &bool, _: Option<&bool>, _: Option<Option<Timeout>>| {
+        is_recent.set(!is_playing);
+        (!is_playing).then(|| Timeout::new(REACTION_MS, move || is_recent.set(false)))
+    };
+    Effect::watch(move || is_playing.get(), on_change, false);
+    is_recent.into()
 }
 
 /// Shows Back, and then `children`.
@@ -176,7 +193,8 @@ pub fn Actions(controls: StepControls) -> impl IntoView {
     let main_button = move || {
         keep_focus();
         Some(if is_link.get()? {
-            view! { <NextButton navigator current=number is_main=true /> }.into_any()
+            let is_disabled = controls.has_just_played;
+            view! { <NextButton navigator current=number is_main=true is_disabled /> }.into_any()
         } else {
             view! { <MainButton controls /> }.into_any()
         })
@@ -223,12 +241,6 @@ fn MainButton(controls: StepControls) -> impl IntoView {
         MainAction::ReadOn => say!(text, LessonReadOn),
         MainAction::Next => say!(text, LessonNext),
     };
-    let name = move || match action.get() {
-        MainAction::Start | MainAction::Continue if has_walkthrough => "continue",
-        MainAction::Start | MainAction::Continue | MainAction::SkipToOutcome => "watch",
-        MainAction::ScrollToQuestion | MainAction::ReadOn | MainAction::Next => "cue",
-        MainAction::Submit => "submit",
-    };
     let press = move |event| {
         if !click::is_second(&event) {
             controls.perform(action.get_untracked());
@@ -237,7 +249,7 @@ fn MainButton(controls: StepControls) -> impl IntoView {
 
     view! {
         <button
-            id=move || format!("{}-{number}", name())
+            data-action=move || action.get().name()
             class="btn lesson-live lesson-main"
             // The reader should watch the outcome, so nothing invites a skip.
             class:main=move || action.get() != MainAction::SkipToOutcome
@@ -245,7 +257,7 @@ fn MainButton(controls: StepControls) -> impl IntoView {
             on:click=press
         >
             {label}
-            <Show when=move || name() == "cue"><span aria-hidden="true">"↓"</span></Show>
+            <Show when=move || action.get().scrolls()><span aria-hidden="true">"↓"</span></Show>
         </button>
     }
 }

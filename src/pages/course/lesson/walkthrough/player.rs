@@ -109,7 +109,8 @@ impl WalkthroughPlayer {
         }
     }
 
-    /// Finishes any sentence that is playing, and goes on to the next one or to the question.
+    /// Finishes any sentence that is playing, and goes on to the next one, the question or the
+    /// conclusion.
     pub fn advance(self) {
         self.finish_sentence();
         let cursor = self.cursor.get_untracked();
@@ -132,6 +133,8 @@ impl WalkthroughPlayer {
             }
         } else if self.unanswered.get_untracked() {
             self.go_to_question();
+        } else if let Some(last) = cursor.sentence {
+            self.jump(last);
         }
     }
 
