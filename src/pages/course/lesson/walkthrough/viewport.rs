@@ -135,6 +135,10 @@ fn fit_sentence(index: usize, is_first: bool) {
 
     distance = distance.max(overflow(".walk-stage") + caption);
     distance = distance.min(cluster.top() - MARGIN);
+    // The grade matters more than the cards that the sentence is not about.
+    if is_under_reply {
+        distance = distance.min(top_of(".question-status"));
+    }
 
     // The cluster may still be playing, but the sentence's hidden copy already has the subject.
     let subject = format!("[data-sentence='{index}'] :is([data-subject], .decision-line)");
