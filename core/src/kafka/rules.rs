@@ -33,6 +33,28 @@ pub enum ControllerKind {
     KRaft,
 }
 
+/// What the model's AlterPartition request stands for in a release.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum IsrChange {
+    /// Up to 2.6: the leader writes the partition's state to ZooKeeper itself.
+    ZooKeeperWrite,
+    /// KIP-497 (2.7): a request to the controller (`MetadataVersion.isAlterIsrSupported`).
+    AlterIsr,
+    /// KIP-704 (3.2) renamed that request.
+    AlterPartition,
+}
+
+impl IsrChange {
+    /// The name of the request to the controller, if there is one.
+    pub fn api(self) -> Option<&'static str> {
+        match self {
+            IsrChange::ZooKeeperWrite => None,
+            IsrChange::AlterIsr => Some("AlterIsr"),
+            IsrChange::AlterPartition => Some("AlterPartition"),
+        }
+    }
+}
+
 /// When the last known leader is remembered and may be elected (`kafka-rules.md` 5.1, 5.2).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum LastKnownLeader {
@@ -257,6 +279,17 @@ impl Rules {
     /// Whether a leader writes its ISR to ZooKeeper itself, as before KIP-497.
     pub fn leader_writes_isr(&self) -> bool {
         self.controller == ControllerKind::ZooKeeper && !self.maximal_isr
+    }
+
+    /// How a leader changes its ISR.
+    pub fn isr_change(&self) -> IsrChange {
+        if self.leader_writes_isr() {
+            IsrChange::ZooKeeperWrite
+        } else if self.leader_recovery {
+            IsrChange::AlterPartition
+        } else {
+            IsrChange::AlterIsr
+        }
     }
 
     /// Whether the controller reads `unclean.leader.election.enable`, as the ZooKeeper one always

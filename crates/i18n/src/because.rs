@@ -21,6 +21,7 @@ mod why;
 mod zookeeper;
 
 pub use links::SourceLink;
+pub use message::message_ends;
 pub use numbers::{NumberLine, label, value};
 
 use std::cell::OnceCell;

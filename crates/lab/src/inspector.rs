@@ -16,7 +16,7 @@ use highwater_i18n::Text;
 
 pub use table::InspectorTable;
 
-use crate::message_fields::{Field, fields, name, node};
+use crate::message_fields::{Field, fields_in_release, name, node};
 
 const RECENT_MESSAGES: usize = 16;
 const TAIL_LINES: usize = 200;
@@ -87,11 +87,12 @@ pub fn recent_messages(run: &Run, instant: Instant) -> Vec<RecentMessage> {
         };
         let message = &record.message;
         let (from, to) = (node(message.from), node(message.to));
-        let kind = name(&message.body);
+        let rules = &run.scenario.settings.rules;
+        let kind = name(&message.body, rules);
         RecentMessage {
             id: record.id,
             summary: format!("{} ms {arrival} · {from} → {to}: {kind}", record.sent_at),
-            fields: fields(&message.body),
+            fields: fields_in_release(&message.body, rules),
         }
     };
 

@@ -4,9 +4,10 @@
 use std::fmt::Display;
 
 use highwater_core::kafka::error::KafkaError;
-use highwater_core::kafka::ids::{BrokerId, LeaderEpoch};
+use highwater_core::kafka::ids::{BrokerId, BrokerSet, LeaderEpoch};
 use highwater_core::kafka::message::{Body, FetchRequest, FetchResponse, Node};
 use highwater_core::kafka::record::{Batch, Payload};
+use highwater_core::kafka::rules::{IsrChange, Rules};
 use highwater_core::kafka::settings::{Acks, Isolation};
 
 use highwater_i18n::Key;
@@ -36,7 +37,12 @@ fn field_or_minus_one(name: &'static str, value: Option<impl Display>, meaning: 
 }
 
 /// The name of a message's type, for display.
-pub fn name(body: &Body) -> &'static str {
+pub fn name(body: &Body, rules: &Rules) -> &'static str {
+    let [isr_request, isr_response] = match rules.isr_change() {
+        IsrChange::ZooKeeperWrite => ["ZooKeeper SetDataRequest", "ZooKeeper SetDataResponse"],
+        IsrChange::AlterIsr => ["AlterIsrRequest", "AlterIsrResponse"],
+        IsrChange::AlterPartition => ["AlterPartitionRequest", "AlterPartitionResponse"],
+    };
     match body {
         Body::ProduceRequest(_) => "ProduceRequest",
         Body::ProduceResponse(_) => "ProduceResponse",
@@ -46,8 +52,8 @@ pub fn name(body: &Body) -> &'static str {
         Body::OffsetsForLeaderEpochResponse(_) => "OffsetForLeaderEpochResponse",
         Body::ListOffsetsRequest(_) => "ListOffsetsRequest",
         Body::ListOffsetsResponse(_) => "ListOffsetsResponse",
-        Body::AlterPartitionRequest(_) => "AlterPartitionRequest",
-        Body::AlterPartitionResponse(_) => "AlterPartitionResponse",
+        Body::AlterPartitionRequest(_) => isr_request,
+        Body::AlterPartitionResponse(_) => isr_response,
         Body::RegistrationRequest(_) => "BrokerRegistrationRequest",
         Body::RegistrationResponse(_) => "BrokerRegistrationResponse",
         Body::HeartbeatRequest(_) => "BrokerHeartbeatRequest",
@@ -73,8 +79,10 @@ pub fn or_minus_one<T: Display>(value: Option<T>) -> String {
 }
 
 /// Returns the translation key of the sentence that explains this type of message.
-pub fn purpose(body: &Body) -> Key {
+pub fn purpose(body: &Body, rules: &Rules) -> Key {
     match body {
+        Body::AlterPartitionRequest(_) if rules.leader_writes_isr() => Key::ForZooKeeperWrite,
+        Body::AlterPartitionResponse(_) if rules.leader_writes_isr() => Key::ForZooKeeperResult,
         Body::ProduceRequest(_) => Key::ForProduceRequest,
         Body::ProduceResponse(_) => Key::ForProduceResponse,
         Body::FetchRequest(_) => Key::ForFetchRequest,
@@ -100,6 +108,28 @@ fn error(error: Option<KafkaError>, meaning: Key) -> Field {
         None => "0 NONE".to_owned(),
     };
     field("errorCode", value, meaning)
+}
+
+/// Like [`fields`], but an ISR change that a leader writes to ZooKeeper has those of the partition's
+/// state node (`TopicPartitionStateZNode`).
+pub fn fields_in_release(body: &Body, rules: &Rules) -> Vec<Field> {
+    let version = |epoch| field("version", epoch, Key::FieldZooKeeperVersion);
+    match body {
+        Body::AlterPartitionRequest(request) if rules.leader_writes_isr() => {
+            let isr: BrokerSet = request.isr.iter().map(|(broker, _)| *broker).collect();
+            vec![
+                field("leader", request.broker, Key::FieldBrokerId),
+                field("leader_epoch", request.leader_epoch, Key::FieldLeaderEpoch),
+                field("isr", isr, Key::FieldZooKeeperIsr),
+                version(request.partition_epoch),
+            ]
+        }
+        Body::AlterPartitionResponse(response) if rules.leader_writes_isr() => {
+            let stored = response.error.is_none().then_some(response.partition_epoch);
+            stored.into_iter().map(version).collect()
+        }
+        _ => fields(body),
+    }
 }
 
 /// Lists the fields that the lab shows for a message, with their values. They are a subset of the

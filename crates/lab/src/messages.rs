@@ -7,6 +7,7 @@ use highwater_diagram::cluster::labels::message::short_label;
 use highwater_diagram::messages::Diagram;
 use highwater_diagram::messages::idle::loss;
 use highwater_diagram::part::Parts;
+use highwater_i18n::because::message_ends;
 use highwater_i18n::{Text, say};
 use highwater_summary::Prominence;
 
@@ -33,9 +34,9 @@ pub fn counterpart(run: &Run, id: MessageId) -> Option<&MessageRecord> {
 /// Describes a message in one line: its sender and receiver, its type, and when or whether it
 /// arrived.
 pub fn summary(text: &Text, run: &Run, record: &MessageRecord) -> String {
-    let truncation = run.scenario.settings.rules.truncation;
-    let label = short_label(text, &record.message.body, truncation, Parts::ALL).text;
-    let name = message_fields::name(&record.message.body);
+    let rules = &run.scenario.settings.rules;
+    let label = short_label(text, &record.message.body, rules, Parts::ALL).text;
+    let name = message_fields::name(&record.message.body, rules);
     let content = if name.starts_with(&label) {
         name.to_owned()
     } else {
@@ -43,19 +44,15 @@ pub fn summary(text: &Text, run: &Run, record: &MessageRecord) -> String {
     };
     format!(
         "{}: {content} · {}",
-        route(text, record),
+        route(text, run, record),
         delivery(text, run, record)
     )
 }
 
 /// Formats "sender → receiver" in the user's language.
-pub fn route(text: &Text, record: &MessageRecord) -> String {
-    say!(
-        text,
-        MessageRoute,
-        from = record.message.from,
-        to = record.message.to
-    )
+pub fn route(text: &Text, run: &Run, record: &MessageRecord) -> String {
+    let [from, to] = message_ends(&record.message, &run.scenario.settings.rules);
+    say!(text, MessageRoute, from, to)
 }
 
 /// When a message was sent, and when it arrived or why it did not.

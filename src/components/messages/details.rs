@@ -5,7 +5,7 @@ use highwater_core::sim::{MessageRecord, Run};
 use highwater_diagram::side::Side;
 use highwater_i18n::because::Narrator;
 use highwater_i18n::say;
-use highwater_lab::message_fields::{fields, name, purpose};
+use highwater_lab::message_fields::{fields_in_release, name, purpose};
 use highwater_lab::messages;
 use leptos::prelude::*;
 
@@ -25,6 +25,7 @@ pub fn MessageDetails(state: MessagesState) -> impl IntoView {
         let run = &result.run;
         let record = messages::find(&result.run, id)?;
         let body = &record.message.body;
+        let rules = &run.scenario.settings.rules;
 
         let parked = match body {
             Body::FetchResponse(response) if response.parked.0 > 0 => {
@@ -32,7 +33,11 @@ pub fn MessageDetails(state: MessagesState) -> impl IntoView {
             }
             _ => None,
         };
-        let about = text.sentences([text.fill(purpose(body), &[])].into_iter().chain(parked));
+        let about = text.sentences(
+            [text.fill(purpose(body, rules), &[])]
+                .into_iter()
+                .chain(parked),
+        );
 
         Some(view! {
             <section
@@ -42,18 +47,18 @@ pub fn MessageDetails(state: MessagesState) -> impl IntoView {
                 aria-label=say!(text, MessageDetails)
             >
                 <div class="message-title">
-                    <h2 translate="no">{(side == Side::B).then_some("B: ")}{name(body)}</h2>
+                    <h2 translate="no">{(side == Side::B).then_some("B: ")}{name(body, rules)}</h2>
                     <button type="button" class="btn plain" on:click=move |_| state.close()>
                         {say!(text, Close)}
                     </button>
                 </div>
                 <p>
-                    <b>{messages::route(text, record)}</b>
+                    <b>{messages::route(text, run, record)}</b>
                     " · "
                     {messages::delivery(text, run, record)}
                 </p>
                 <p>{about}</p>
-                <FieldList fields=fields(body) />
+                <FieldList fields=fields_in_release(body, rules) />
                 {counterpart(state, run, record)}
                 <h3>{say!(text, MessageEffects)}</h3>
                 {effects(state, run, record)}

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use highwater_core::kafka::event::{Event, EventKind, Outcome};
 use highwater_core::kafka::ids::{MessageId, Millis};
 use highwater_core::kafka::message::{Body, Message, Node};
-use highwater_core::kafka::rules::Truncation;
+use highwater_core::kafka::rules::Rules;
 use highwater_core::kafka::settings::FetchMode;
 use highwater_core::sim::{MessageRecord, Run, Simulation};
 use highwater_summary::ClusterStatus;
@@ -130,8 +130,8 @@ pub struct Flight {
     pub state: FlightState,
     /// The number of later undelivered messages with the same sender and receiver.
     pub queued: usize,
-    /// The release's truncation protocol, which decides the fields of a response about an epoch.
-    pub truncation: Truncation,
+    /// The release's rules, which decide the names and fields of some messages.
+    pub rules: Rules,
 }
 
 impl Flight {
@@ -190,7 +190,7 @@ pub(super) fn flights(
                 message: message.clone(),
                 state,
                 queued: 0,
-                truncation: run.scenario.settings.rules.truncation,
+                rules: run.scenario.settings.rules.clone(),
             }),
         }
     }

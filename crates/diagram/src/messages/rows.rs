@@ -288,8 +288,8 @@ fn arrow_and_label(
     is_follower_ack: bool,
 ) -> (Arrow, String) {
     let message = &record.message;
-    let truncation = run.scenario.settings.rules.truncation;
-    let mut label = message::sequence_diagram_label(text, &message.body, truncation);
+    let rules = &run.scenario.settings.rules;
+    let mut label = message::sequence_diagram_label(text, &message.body, rules);
     if let Body::FetchRequest(request) = &message.body
         && let Some(epoch) = request.last_fetched_epoch
         && finds_divergence(run, event)

@@ -3,14 +3,30 @@
 use highwater_core::kafka::event::{EventKind, Loss, Stale};
 use highwater_core::kafka::ids::{BrokerSet, MessageId, Offset};
 use highwater_core::kafka::message::{
-    AlterPartitionResponse, Body, FetchResponse, HeartbeatResponse, MetadataImage, Node,
+    AlterPartitionResponse, Body, FetchResponse, HeartbeatResponse, Message, MetadataImage, Node,
     ProduceResponse,
 };
 use highwater_core::kafka::record::Batch;
+use highwater_core::kafka::rules::Rules;
 
 use super::Narrator;
 use crate::say;
 use crate::{Arg, Key};
+
+/// The sender and the receiver of a message. The model's controller stands in for ZooKeeper where a
+/// leader writes its ISR there.
+pub fn message_ends(message: &Message, rules: &Rules) -> [Arg<'static>; 2] {
+    let is_isr_change = matches!(
+        message.body,
+        Body::AlterPartitionRequest(_) | Body::AlterPartitionResponse(_)
+    );
+    [message.from, message.to].map(|node| match node {
+        Node::Controller if is_isr_change && rules.leader_writes_isr() => {
+            Arg::Said(Key::ZooKeeperName)
+        }
+        _ => Arg::Node(node),
+    })
+}
 
 impl Narrator<'_> {
     /// Describes a message being sent, received, lost, held or ignored.
@@ -65,11 +81,10 @@ impl Narrator<'_> {
     /// Sender, receiver and content of a message.
     fn message_parts(&self, id: MessageId) -> (Arg<'static>, Arg<'static>, String) {
         match self.message(id) {
-            Some(message) => (
-                Arg::Node(message.from),
-                Arg::Node(message.to),
-                self.describe_body(&message.body),
-            ),
+            Some(message) => {
+                let [from, to] = message_ends(message, &self.settings().rules);
+                (from, to, self.describe_body(&message.body))
+            }
             None => {
                 let unknown = Arg::Said(Key::ValueUnknown);
                 (unknown, unknown, say!(self.text, BodySomething))
@@ -118,7 +133,10 @@ impl Narrator<'_> {
             },
             Body::AlterPartitionRequest(request) => {
                 let isr: BrokerSet = request.isr.iter().map(|(broker, _)| *broker).collect();
-                say!(text, BodyAlterRequest, isr = &isr)
+                match self.settings().rules.isr_change().api() {
+                    Some(name) => say!(text, BodyAlterRequest, name, isr = &isr),
+                    None => say!(text, BodyZooKeeperWrite, isr = &isr),
+                }
             }
             Body::AlterPartitionResponse(response) => self.alter_response(response),
             Body::RegistrationRequest(_) => say!(text, BodyRegister),
@@ -160,9 +178,12 @@ impl Narrator<'_> {
     }
 
     fn alter_response(&self, response: &AlterPartitionResponse) -> String {
-        match response.error {
-            Some(error) => say!(self.text, BodyAlterError, error),
-            None => say!(self.text, BodyAlterAnswer, isr = &response.isr),
+        let text = self.text;
+        match (self.settings().rules.isr_change().api(), response.error) {
+            (Some(name), Some(error)) => say!(text, BodyAlterError, name, error),
+            (Some(name), None) => say!(text, BodyAlterAnswer, name, isr = &response.isr),
+            (None, Some(_)) => say!(text, BodyZooKeeperRefused),
+            (None, None) => say!(text, BodyZooKeeperStored, isr = &response.isr),
         }
     }
 

@@ -3,8 +3,10 @@ use std::iter::successors;
 
 use highwater_core::kafka::message::Body;
 use highwater_core::{scenario, sim};
+use highwater_diagram::cluster::labels::message::sequence_diagram_label;
 use highwater_diagram::messages::idle::MessageIndex;
 use highwater_diagram::part::Parts;
+use highwater_i18n::because::Narrator;
 
 use super::*;
 use crate::session::{Session, views};
@@ -17,7 +19,8 @@ fn failover() -> Run {
 #[test]
 fn every_message_has_distinct_fields() {
     let mut kinds = BTreeSet::new();
-    for record in &failover().messages {
+    let run = failover();
+    for record in &run.messages {
         let body = &record.message.body;
         let fields = message_fields::fields(body);
         assert_eq!(
@@ -27,9 +30,43 @@ fn every_message_has_distinct_fields() {
         );
         let names: BTreeSet<_> = fields.iter().map(|field| field.name).collect();
         assert_eq!(names.len(), fields.len(), "{body:?}");
-        kinds.insert(message_fields::name(body));
+        kinds.insert(message_fields::name(body, &run.scenario.settings.rules));
     }
     assert!(kinds.len() >= 11, "{kinds:?}");
+}
+
+#[test]
+fn an_isr_change_has_the_name_that_its_release_gives_it() {
+    let text = Text::english();
+    for (version, expected) in [
+        ("0.11", "ZooKeeper"),
+        ("2.6", "ZooKeeper"),
+        ("2.7", "AlterIsr"),
+        ("3.1", "AlterIsr"),
+        ("3.2", "AlterPartition"),
+    ] {
+        let script = format!("set version={version}\nstart leader=1 isr=1,2");
+        let run = sim::run(&scenario::parse(&script).unwrap());
+        let rules = &run.scenario.settings.rules;
+        let is_change =
+            |it: &&MessageRecord| matches!(it.message.body, Body::AlterPartitionRequest(_));
+        let request = run.messages.iter().find(is_change).unwrap();
+        let response = counterpart(&run, request.id).unwrap();
+
+        let mut words = vec![sequence_diagram_label(&text, &request.message.body, rules).text];
+        for record in [request, response] {
+            let sent = &run.events[record.sent_event.0 as usize];
+            words.push(Narrator::new(&text, &run).caption(sent));
+            words.push(summary(&text, &run, record));
+        }
+        for words in words {
+            assert!(words.contains(expected), "{version}: {words}");
+            assert!(
+                expected != "ZooKeeper" || !words.contains("controller"),
+                "{words}"
+            );
+        }
+    }
 }
 
 #[test]

@@ -98,7 +98,8 @@ impl ExchangeRow {
         let sent = has_happened(request.sent_event).then_some(&message.body);
         let arrived = response.filter(|response| response.end_event.is_some_and(has_happened));
         let arrived = arrived.map(|response| &response.message.body);
-        let name = message_fields::name(&message.body).trim_end_matches("Request");
+        let rules = &run.scenario.settings.rules;
+        let name = message_fields::name(&message.body, rules).trim_end_matches("Request");
 
         // The cards then show the effects of a newer request, which this one would contradict.
         let is_superseded = run.messages[exchange.request + 1..].iter().any(|later| {

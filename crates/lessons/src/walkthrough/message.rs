@@ -60,10 +60,9 @@ impl<'a> SubjectMessage<'a> {
     /// A label such as "fetch offset 2". An ack names its records, because it is shown without its
     /// request.
     pub fn label(self, text: &Text, parts: Parts) -> String {
-        let truncation = self.run.scenario.settings.rules.truncation;
-        let label = |record: &MessageRecord| {
-            short_label(text, &record.message.body, truncation, parts).text
-        };
+        let rules = &self.run.scenario.settings.rules;
+        let label =
+            |record: &MessageRecord| short_label(text, &record.message.body, rules, parts).text;
         match (&self.record.message.body, self.record.message.reply_to) {
             (Body::ProduceResponse(response), Some(request)) if response.result.is_ok() => {
                 let records = label(&self.run.messages[request.0 as usize]);

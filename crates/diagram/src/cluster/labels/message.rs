@@ -3,7 +3,7 @@
 use highwater_core::kafka::error::KafkaError;
 use highwater_core::kafka::message::{Body, DivergingEpoch, FetchResponse, Node, ProduceResponse};
 use highwater_core::kafka::record::Payload;
-use highwater_core::kafka::rules::Truncation;
+use highwater_core::kafka::rules::{Rules, Truncation};
 use highwater_i18n::arg::acks_word;
 use highwater_i18n::{Text, say};
 
@@ -14,7 +14,7 @@ use crate::part::{FigurePart, Mask, Parts};
 /// The label of a message in the cluster view: its [`short_label`] plus its delivery state, as in
 /// "held: m3 (+2 more)".
 pub fn in_flight_message_label(text: &Text, flight: &Flight, parts: Parts) -> Label {
-    let mut label = short_label(text, &flight.message.body, flight.truncation, parts);
+    let mut label = short_label(text, &flight.message.body, &flight.rules, parts);
     if flight.queued > 0 {
         label.text = say!(text, ClusterQueued, message = label.text, n = flight.queued);
     }
@@ -37,8 +37,8 @@ pub fn in_flight_message_label(text: &Text, flight: &Flight, parts: Parts) -> La
 
 /// A longer form of [`short_label`] for the sequence diagram, such as "produce m3, acks=all" in
 /// place of "m3".
-pub fn sequence_diagram_label(text: &Text, body: &Body, truncation: Truncation) -> Label {
-    let mut label = short_label(text, body, truncation, Parts::ALL);
+pub fn sequence_diagram_label(text: &Text, body: &Body, rules: &Rules) -> Label {
+    let mut label = short_label(text, body, rules, Parts::ALL);
     let gist = label.text;
     label.text = match body {
         Body::ProduceRequest(request) => {
@@ -48,7 +48,7 @@ pub fn sequence_diagram_label(text: &Text, body: &Body, truncation: Truncation) 
             result: Ok(offset), ..
         }) => format!("{gist}, offset {offset}"),
         Body::OffsetsForLeaderEpochRequest(_) => format!("OffsetsForLeaderEpoch: {gist}"),
-        Body::AlterPartitionRequest(_) => format!("AlterPartition: {gist}"),
+        Body::AlterPartitionRequest(_) => format!("{}: {gist}", isr_change_name(text, rules)),
         Body::Metadata(image) => {
             let partition = &image.partition;
             format!(
@@ -70,7 +70,7 @@ pub fn sequence_diagram_label(text: &Text, body: &Body, truncation: Truncation) 
 
 /// A short label with a message's main fields, such as "fetch offset 3" or "m3, HW 2", or with its
 /// error.
-pub fn short_label(text: &Text, body: &Body, truncation: Truncation, parts: Parts) -> Label {
+pub fn short_label(text: &Text, body: &Body, rules: &Rules, parts: Parts) -> Label {
     // A fetch response tells its receiver the HW, so it would show a value that is asked for.
     let parts = parts.without(parts.masks(Mask::FollowerHw).then_some(FigurePart::Hw));
     let error_or = |error: Option<KafkaError>, label| {
@@ -97,7 +97,7 @@ pub fn short_label(text: &Text, body: &Body, truncation: Truncation, parts: Part
         Body::OffsetsForLeaderEpochResponse(response) => {
             let mut answer = response.answer;
             // The model fills in the epoch in every release, but it is sent only since KIP-279.
-            if truncation == Truncation::LeaderEpoch {
+            if rules.truncation == Truncation::LeaderEpoch {
                 answer.epoch = None;
             }
             error_or(response.error, quiet(epoch_end(text, answer, parts)))
@@ -110,10 +110,15 @@ pub fn short_label(text: &Text, body: &Body, truncation: Truncation, parts: Part
         Body::AlterPartitionRequest(_) | Body::AlterPartitionResponse(_)
             if !parts.has(FigurePart::Isr) =>
         {
-            quiet("AlterPartition".to_owned())
+            quiet(isr_change_name(text, rules))
         }
         Body::AlterPartitionRequest(request) => {
             Tone::Info.label(isr(text, request.isr.iter().map(|(id, _)| *id)) + "?")
+        }
+        Body::AlterPartitionResponse(response)
+            if response.error.is_some() && rules.leader_writes_isr() =>
+        {
+            Tone::Bad.label(say!(text, ZooKeeperStaleVersion))
         }
         Body::AlterPartitionResponse(response) => error_or(
             response.error,
@@ -137,6 +142,14 @@ pub fn short_label(text: &Text, body: &Body, truncation: Truncation, parts: Part
             }),
         ),
         Body::Disconnected => Tone::Bad.label(say!(text, TimelineDisconnected)),
+    }
+}
+
+/// "AlterPartition", or what a leader does in its place in an older release.
+fn isr_change_name(text: &Text, rules: &Rules) -> String {
+    match rules.isr_change().api() {
+        Some(api) => api.to_owned(),
+        None => say!(text, ZooKeeperWrite),
     }
 }
 
