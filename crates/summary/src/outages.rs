@@ -120,6 +120,14 @@ impl ServiceOutages {
         outages
     }
 
+    /// Whether `service` works again when its `outage` ends. The ack of an earlier send ends an outage
+    /// of writes even if the next send would wait, and another outage then begins at once.
+    pub fn resumes(&self, service: Service, outage: &ServiceOutage) -> bool {
+        let follows = |next: &ServiceOutage| Some(next.period.start) == outage.period.end;
+        outage.period.end.is_some()
+            && (service == Service::Reads || !self.long_outages(service).any(follows))
+    }
+
     /// The outages of writes, or the [`ServiceOutages::paused_reads`], of at least [`LONG_WAIT`].
     pub fn long_outages(&self, service: Service) -> impl Iterator<Item = &ServiceOutage> {
         let outages = match service {

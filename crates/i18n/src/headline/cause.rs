@@ -155,6 +155,7 @@ pub fn describe_reason(text: &Text, cause: &WaitReason, tense: Tense) -> String 
         } => {
             let brokers = broker_list(brokers);
             match (fault, removed) {
+                (FollowerFault::Slow, false) if is_present => say!(text, CauseSlowHwNow, brokers),
                 (FollowerFault::Slow, false) => say!(text, CauseSlowHw, brokers),
                 (FollowerFault::Slow, true) => say!(text, CauseRemoved, brokers),
                 (FollowerFault::Down, false) => say!(text, CauseFollowersDown, brokers),

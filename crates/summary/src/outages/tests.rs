@@ -61,6 +61,27 @@ fn an_outage_that_no_send_met_is_idle() {
 }
 
 #[test]
+fn an_outage_of_writes_lasts_while_a_send_would_wait_for_a_stalled_follower() {
+    let stalls = "at 0s pause-fetch 4 / at 1s produce / at 36s pause-fetch 3";
+    let seconds = |settings: &str, last_step: &str| -> Vec<_> {
+        let (outages, _) = outages(&format!("set rf=4 {settings} / {stalls} / {last_step}"));
+        let periods = outages.writes.iter().map(|outage| outage.period);
+        periods
+            .map(|it| (it.start.0 / 1_000, it.end.map(|end| end.0 / 1_000)))
+            .collect()
+    };
+
+    assert_eq!(seconds("", "at 46s check"), [(0, None)]);
+    assert_eq!(seconds("", "at 100s resume-fetch 3"), [(0, Some(100))]);
+    assert_eq!(seconds("", "at 47s produce"), [(0, Some(75))]);
+    // The first record's ack ends one outage, and the next begins at once.
+    assert_eq!(
+        seconds("request.timeout.ms=60s", "at 46s check"),
+        [(0, Some(45)), (45, None)]
+    );
+}
+
+#[test]
 fn too_few_replicas_stop_writes_for_good_but_not_reads() {
     let (outages, _) =
         outages("set min.insync.replicas=2 / at 1s stop 2 / then stop 3 / then produce");

@@ -78,12 +78,22 @@ fn outage_gaps(
         .iter()
         .filter_map(|it| it.clipped(it.start, rejected_from))
         .collect();
-    let blocked = blocked_producer_intervals(facts, writes, &unavailable, stalls, &too_slow);
-    let unserved = subtract_intervals(&blocked, &stale_leader::serving_writes(facts));
-
-    let mut gaps = Gap::from_intervals(&unserved, &acks);
+    let mut blocked = blocked_producer_intervals(facts, writes, &unavailable, stalls, &too_slow);
+    let served = stale_leader::serving_writes(facts);
     let faults = [stalls, &too_slow].concat();
-    gaps.retain(|gap| is_outage(gap, &acks, &unavailable, &faults));
+
+    // A stall that prolongs an outage can join it to a later one, whose end is then checked too.
+    let mut gaps = loop {
+        let mut gaps = Gap::from_intervals(&subtract_intervals(&blocked, &served), &acks);
+        gaps.retain(|gap| is_outage(gap, &acks, &unavailable, &faults));
+
+        let prolonged = merge_preferring_first(blocked.clone(), &stalls_after(&gaps, stalls));
+        if prolonged == blocked {
+            break gaps;
+        }
+        blocked = prolonged;
+    };
+
     if facts.run.scenario.has_traffic() {
         gaps.dedup_by(|next, gap| {
             let lasts = gap.period().end == Some(next.period().start)
@@ -95,6 +105,25 @@ fn outage_gaps(
         });
     }
     gaps
+}
+
+/// The rest of each unbroken series of `stalls` in which a long gap ends. A stall on an idle
+/// partition begins no outage, but writes do not resume while a send would wait for it.
+fn stalls_after(gaps: &[Gap], stalls: &[Interval]) -> Vec<Interval> {
+    let long = gaps
+        .iter()
+        .map(Gap::period)
+        .filter(|gap| gap.length() >= LONG_WAIT);
+    let ends: Vec<Millis> = long.filter_map(|gap| gap.end).collect();
+
+    let mut rest = Vec::new();
+    for unbroken in stalls.chunk_by(|a, b| a.end == Some(b.start)) {
+        let is_stalled = |at: &&Millis| unbroken.iter().any(|it| it.period().contains(**at));
+        if let Some(&from) = ends.iter().find(is_stalled) {
+            rest.extend(unbroken.iter().filter_map(|it| it.clipped(from, FOREVER)));
+        }
+    }
+    rest
 }
 
 /// Whether the only acks at the end of `outage` are late ones, for sends from about its start. They
