@@ -8,14 +8,17 @@ mod clients;
 mod columns;
 mod consequences;
 mod context;
+mod fetches;
 mod folds;
 mod legend;
 mod log;
 mod outages;
 mod partition;
+mod reads;
 mod replica;
 mod retries;
 mod rows;
+mod takeover;
 #[cfg(test)]
 mod tests;
 mod title;
@@ -160,8 +163,8 @@ pub struct ReplicaCell {
     pub line: Option<Line>,
     /// The cell's background, if the broker is down, paused, frozen or cut off.
     pub fill: Option<Fill>,
-    /// The broker's log, followed by the records that it dropped in this scene and has not fetched
-    /// again.
+    /// The broker's log. The records that it dropped in this scene, and has not fetched again, come
+    /// before those that replaced them.
     pub blocks: Vec<LogBlock>,
     /// The broker's role or fault, such as "down". Often empty, because most rows name only the
     /// roles that changed.
@@ -169,6 +172,9 @@ pub struct ReplicaCell {
     /// Text such as "LEO 3, HW 2". Empty if the broker is down or the story does not show
     /// `FigurePart::Offsets`.
     pub offsets: String,
+    /// Text such as "leader sees LEO 4", for a follower whose log is longer than it has reported.
+    /// Empty unless each fetch has its row.
+    pub reported_leo: String,
     /// `None` if no HW lag began in this scene, or if lag bars are hidden.
     pub lag: Option<HwLagBar>,
 }
@@ -248,9 +254,14 @@ impl ReplicaCell {
         }
 
         let lag = self.lag.iter().map(|lag| lag.text.clone());
-        let parts = [log.join(" "), self.offsets.clone(), self.role.clone()]
-            .into_iter()
-            .chain(lag);
+        let parts = [
+            log.join(" "),
+            self.offsets.clone(),
+            self.reported_leo.clone(),
+            self.role.clone(),
+        ]
+        .into_iter()
+        .chain(lag);
         parts
             .filter(|part| !part.is_empty())
             .collect::<Vec<_>>()

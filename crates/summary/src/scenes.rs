@@ -16,6 +16,8 @@ use highwater_core::kafka::ids::{EventId, Millis};
 use highwater_core::scenario::{Action, Script};
 use highwater_core::sim::{Instant, Run, Verdict};
 
+pub use causes::deciding_event;
+
 use crate::index::{PartitionChange, RunIndex};
 use crate::{Prominence, Service, Summary};
 
@@ -34,6 +36,16 @@ pub fn has_steady_traffic(run: &Run) -> bool {
 /// A gap of at least this length counts as a long pause. Story and playback point it out, and a
 /// step, timer or recovery that follows it usually opens a new scene.
 pub const LONG_PAUSE: Millis = Millis(2_000);
+
+/// How a script's `fetch` steps become scenes.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum FetchRows {
+    /// Consecutive steps share a scene, as other similar steps do.
+    #[default]
+    Merged,
+    /// Each step has its own scene, which shows its offset and what the leader knows.
+    Each,
+}
 
 /// The scenes of a run, in order. There is at least one.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -62,6 +74,8 @@ pub struct Scene {
     pub role: Role,
     /// The action and the zone's name, if a step of a [`ZoneChange`] opened the scene.
     pub zone: Option<(ZoneChange, String)>,
+    /// The rule by which the run was divided.
+    pub fetch_rows: FetchRows,
 }
 
 impl Scene {
@@ -119,10 +133,25 @@ pub enum Role {
 impl Scenes {
     /// Finds the scenes of a script's run, and sets the [`Role`] of each.
     pub fn new(script: &Script, run: &Run, verdict: &Verdict, summary: &Summary) -> Scenes {
-        let mut scenes = Scenes(builder::build_scenes(script, run, summary));
+        Scenes::with_fetch_rows(script, run, verdict, summary, FetchRows::Merged)
+    }
+
+    /// Like [`Scenes::new`], with a choice of how `fetch` steps are grouped.
+    pub fn with_fetch_rows(
+        script: &Script,
+        run: &Run,
+        verdict: &Verdict,
+        summary: &Summary,
+        fetch_rows: FetchRows,
+    ) -> Scenes {
+        let mut scenes = Scenes(builder::build_scenes(script, run, summary, fetch_rows));
         scenes.set_ends(run);
         causes::assign_roles(&mut scenes, run, verdict, summary);
         scenes
+    }
+
+    pub fn fetch_rows(&self) -> FetchRows {
+        self.0[0].fetch_rows
     }
 
     /// The scenes in order of time. The slice is never empty.
@@ -185,6 +214,7 @@ fn last_shown_event<'a>(run: &'a Run, scene: &Scene) -> Option<&'a Event> {
     let events = &run.events[scene.events.start as usize..scene.events.end as usize];
     let last_change = events.iter().rposition(|event| match event.kind {
         EventKind::Step { step } => scene.steps.last() == Some(&step),
+        EventKind::FollowerStateUpdated { .. } if scene.fetch_rows == FetchRows::Each => true,
         _ => changes_cluster_view(event),
     })?;
 

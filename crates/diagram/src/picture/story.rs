@@ -334,11 +334,12 @@ fn draw_replica_cell(name: &str, cell: &ReplicaCell, width: u32) -> Figure {
     };
     role.push(role_style, &cell.role);
 
-    let offsets = Figure::paragraph(LEO_AND_HW_TEXT_STYLE, &cell.offsets, width + PADDING);
+    let [offsets, reported] = [&cell.offsets, &cell.reported_leo]
+        .map(|words| Figure::paragraph(LEO_AND_HW_TEXT_STYLE, words, width + PADDING));
     let mut parts = if name.is_empty() {
-        vec![log.finish(), offsets, role.finish()]
+        vec![log.finish(), offsets, reported, role.finish()]
     } else {
-        vec![role.finish(), log.finish(), offsets]
+        vec![role.finish(), log.finish(), offsets, reported]
     };
 
     if let Some(lag) = &cell.lag {

@@ -19,14 +19,14 @@ use highwater_summary::{ConsumerReset, Service};
 
 use super::context::SceneContext;
 use super::waits::describe_wait;
-use super::{ClientCell, outages};
+use super::{ClientCell, outages, reads};
 use crate::marks::Line;
 use crate::steps::labels::{
     duration, format_latency_range, label, offset_names, plain_label, strong_label,
     unnamed_loss_label,
 };
 use crate::steps::{Label, Tone};
-use crate::timeline::{Lane, LatencyRange, MarkKind, NoLatency};
+use crate::timeline::{Lane, LatencyRange, Mark, MarkKind, NoLatency};
 
 /// The shortest latency that is worth showing for a failed write or a newly readable record.
 const MIN_NOTABLE_LATENCY: Millis = Millis(200);
@@ -88,7 +88,7 @@ fn describe_offline(context: &SceneContext<'_>) -> String {
 
 /// Returns the numbers of the acknowledged or `acks=0` records that were lost in this scene.
 pub fn lost_records(context: &SceneContext<'_>) -> Vec<u64> {
-    RecordGroup::of(context, Lane::Producer, &|kind| *kind == MarkKind::Lost).records
+    RecordGroup::from_marks(context, &mut context.losses(Lane::Producer)).records
 }
 
 /// Whether a running replica still has a batch that the scene loses, and no leader was elected
@@ -123,8 +123,16 @@ impl RecordGroup {
         lane: Lane,
         wanted: &dyn Fn(&MarkKind) -> bool,
     ) -> RecordGroup {
+        let mut marks = context.marks(lane).filter(|mark| wanted(&mark.kind));
+        RecordGroup::from_marks(context, &mut marks)
+    }
+
+    fn from_marks(
+        context: &SceneContext<'_>,
+        marks: &mut dyn Iterator<Item = &Mark>,
+    ) -> RecordGroup {
         let mut group = RecordGroup::default();
-        for mark in context.marks(lane).filter(|mark| wanted(&mark.kind)) {
+        for mark in marks {
             let Some(records) = mark.records else {
                 continue;
             };
@@ -151,7 +159,7 @@ impl RecordGroup {
         cluster: &Cluster,
         lane: Lane,
     ) -> [RecordGroup; 2] {
-        let all = RecordGroup::of(context, lane, &|kind| *kind == MarkKind::Lost);
+        let all = RecordGroup::from_marks(context, &mut context.losses(lane));
         let has = |batch: &Batch, record: u64| match batch.payload {
             Payload::Records { first } => (first..first + batch.count).contains(&record),
             _ => false,
@@ -259,6 +267,7 @@ fn consumer_labels(context: &SceneContext<'_>, cluster: &Cluster) -> Vec<Label> 
     if let Some(words) = describe_forced_move(context, !lost.records.is_empty()) {
         labels.push(strong_label(Tone::Warning, words));
     }
+    labels.extend(old_read_label(context, cluster, &read.records));
     labels.extend(initial_read_label(context));
     let read_delay = if is_read { delay.as_str() } else { "" };
     labels.extend(read.to_label(text, Tone::Hw, Key::StoryReads, read_delay));
@@ -272,7 +281,7 @@ fn consumer_labels(context: &SceneContext<'_>, cluster: &Cluster) -> Vec<Label> 
     if let Some(words) = describe_unreadable_records(context) {
         labels.push(strong_label(Tone::Wait, words));
     }
-    for mark in context.marks(Lane::Consumer) {
+    for mark in context.losses(Lane::Consumer) {
         match mark.kind {
             MarkKind::LostUnnamed(UnnamedLoss::Offsets(from, end))
                 if has_offline_copy(context, cluster, |batch| {
@@ -287,6 +296,40 @@ fn consumer_labels(context: &SceneContext<'_>, cluster: &Cluster) -> Vec<Label> 
         }
     }
     labels
+}
+
+/// Labels the [old records](reads::old_batches) that the scene reads, other than the sorted
+/// `labelled` ones.
+fn old_read_label(
+    context: &SceneContext<'_>,
+    cluster: &Cluster,
+    labelled: &[u64],
+) -> Option<Label> {
+    let text = context.text;
+    let mut initial = Vec::new();
+    let mut sent = Vec::new();
+    for batch in reads::old_batches(context, cluster) {
+        match batch.payload {
+            Payload::Before => initial.push(batch.base..batch.end()),
+            Payload::Records { first } => sent.extend(first..first + batch.count),
+            Payload::Marker { .. } => {}
+        }
+    }
+    sent.retain(|record| labelled.binary_search(record).is_err());
+    sent.sort();
+    sent.dedup();
+
+    let records = record_names(text, initial, &sent)?;
+    Some(strong_label(Tone::Hw, say!(text, StoryReads, records)))
+}
+
+/// Lists ranges of the `start` section's records, then `sent` records. `None` if there are neither.
+fn record_names(text: &Text, initial: Vec<Range<Offset>>, sent: &[u64]) -> Option<String> {
+    let mut names = names_by_offset(text, initial);
+    if !sent.is_empty() {
+        names.push(Arg::RecordList(sent).write(text));
+    }
+    (!names.is_empty()).then(|| names.join(", "))
 }
 
 /// Labels the records of the `start` section that became readable in this scene, as in "reads #4–5".
@@ -343,12 +386,14 @@ fn describe_forced_move(context: &SceneContext<'_>, has_loss: bool) -> Option<St
 /// blocks the earliest one.
 fn describe_unreadable_records(context: &SceneContext<'_>) -> Option<String> {
     let text = context.text;
+    let lost = lost_records(context);
     let hidden = waiting_records(context, |record, write| {
         let is_appended = record
             .appended
             .first()
             .is_some_and(|a| context.happened_by_end(a.since.event));
-        let is_discarded = write.discarded_at().is_some_and(|at| at <= context.end.at);
+        let is_discarded = write.discarded_at().is_some_and(|at| at <= context.end.at)
+            || lost.binary_search(&record.record).is_ok();
         if is_appended && !is_discarded {
             write.hidden.as_ref()
         } else {
@@ -361,15 +406,12 @@ fn describe_unreadable_records(context: &SceneContext<'_>) -> Option<String> {
             .is_none_or(|end| !context.happened_by_end(end))
     });
 
-    let mut names = names_by_offset(text, waiting.map(|wait| wait.offsets.clone()).collect());
-    if !hidden.is_empty() {
-        names.push(Arg::RecordList(&hidden).write(text));
-    }
-    if names.is_empty() {
-        return None;
-    }
-
-    let words = say!(text, TimelineHidden, records = names.join(", "));
+    let initial = waiting.map(|wait| wait.offsets.clone()).collect();
+    let words = say!(
+        text,
+        TimelineHidden,
+        records = record_names(text, initial, &hidden)?
+    );
     let reason = context.reason_in(&context.timeline().unreadable);
     Some(
         match reason.and_then(|reason| describe_wait(context, reason)) {

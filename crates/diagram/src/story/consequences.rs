@@ -18,7 +18,7 @@ use highwater_summary::{BrokerExit, ElectionKind, PartitionChange, RunIndex};
 use super::context::SceneContext;
 use super::title::describe_exit;
 use super::truncations::{describe_kept_records, describe_truncations};
-use super::{clients, outages, partition, retries};
+use super::{clients, fetches, outages, partition, retries};
 use crate::checkpoint::has_older_hw;
 use crate::steps::labels::{describe_no_leader, duration, with_non_breaking_durations};
 
@@ -141,6 +141,7 @@ fn consequence_phrases(
         phrases.extend(describe_isr_change(text, changes));
     }
 
+    phrases.extend(fetches::describe_last_round(text, run, scene));
     phrases.extend(describe_unexpected_replication(text, run, index, events));
     phrases.extend(describe_last_refused_append(text, events, changes));
     // A broker that has exited waits for nothing.

@@ -1,20 +1,27 @@
 //! The events and cluster state from which one Story row's cells are built.
+//!
+//! A row ends at an event, but waits and outages have only times. That matters if two scenes share
+//! a millisecond. With `at 1s pause-fetch 2` and `at 1s kill 1`, the partition has no leader from
+//! 1 s, yet the stall's row still draws one. So a row that the next one
+//! [interrupts](SceneContext::is_interrupted) ignores the periods that begin in its last
+//! millisecond, and goes by the cluster's status instead.
 
 use std::ops::Range;
 
 use highwater_core::kafka::event::Event;
-use highwater_core::kafka::ids::{EventId, Millis};
+use highwater_core::kafka::ids::{BrokerId, EventId, Millis};
 use highwater_core::kafka::message::Node;
 use highwater_core::sim::{Instant, Run};
 use highwater_i18n::Text;
-use highwater_summary::scenes::Scene;
+use highwater_summary::scenes::{Scene, deciding_event};
 use highwater_summary::{ClusterStatus, RunIndex, WaitPeriod, WaitReason};
 
 use super::StorySource;
 use super::causes::StaleHwTruncation;
+use super::takeover::Takeover;
 use crate::marks::Commits;
 use crate::part::{FigurePart, Parts};
-use crate::timeline::{Lane, Mark, SpanKind, Timeline};
+use crate::timeline::{Lane, Mark, MarkKind, SpanKind, Timeline};
 
 /// The inputs for building one row of a story: the scene's events and times, and the cluster's
 /// status at its end.
@@ -47,6 +54,8 @@ pub struct SceneContext<'a> {
     pub is_last: bool,
     /// The faults, roles and ISR at the end of the scene.
     pub status: &'a ClusterStatus,
+    /// The election that its winner has yet to hear of at the end of the scene.
+    pub takeover: Option<Takeover>,
     /// The log entries that are committed by the end of the scene.
     pub commits: &'a Commits,
     /// The optional details to draw, such as HW lag bars, highlighted causes and offsets.
@@ -90,63 +99,85 @@ impl<'a> SceneContext<'a> {
 
     /// Iterates over the timeline's point events in `lane` that belong to this scene.
     pub fn marks(&self, lane: Lane) -> impl Iterator<Item = &'a Mark> {
-        let marks = &self.timeline().marks;
-        let later = &marks[marks.partition_point(|mark| mark.at < self.start)..];
-        let (events, end) = (self.events.clone(), self.end.at);
-        let during = later.iter().take_while(move |mark| mark.at <= end);
-        during.filter(move |mark| {
-            mark.lane == lane && mark.event.is_some_and(|id| events.contains(&id.0))
-        })
+        let events = self.events.clone();
+        self.marks_until(self.end.at, lane)
+            .filter(move |mark| mark.event.is_some_and(|id| events.contains(&id.0)))
     }
 
-    /// The reason for the wait that is under way when the scene ends. It is the last one before the
-    /// next scene, because at first it may only be a request in flight.
+    /// Iterates over the losses in `lane` that this scene [decides](deciding_event).
+    pub fn losses(&self, lane: Lane) -> impl Iterator<Item = &'a Mark> {
+        let (run, index, verdict) = (self.run(), self.index(), self.input.verdict);
+        let events = self.events.clone();
+        let is_decided_here = move |mark: &&Mark| {
+            // Records are numbered from 1.
+            let record = mark
+                .records
+                .map(|it| &verdict.records[it.first as usize - 1]);
+            mark.event
+                .is_some_and(|loss| events.contains(&deciding_event(run, index, loss, record).0))
+        };
+
+        // Only an election decides a loss that comes after its scene.
+        let mut changes = index.partition_changes_in(self.events()).iter();
+        let until = if changes.any(|change| change.election.is_some()) {
+            self.limit
+        } else {
+            self.end.at
+        };
+        self.marks_until(until, lane)
+            .filter(|mark| matches!(mark.kind, MarkKind::Lost | MarkKind::LostUnnamed(_)))
+            .filter(is_decided_here)
+    }
+
+    fn marks_until(&self, until: Millis, lane: Lane) -> impl Iterator<Item = &'a Mark> {
+        let marks = &self.timeline().marks;
+        let later = &marks[marks.partition_point(|mark| mark.at < self.start)..];
+        let during = later.iter().take_while(move |mark| mark.at <= until);
+        during.filter(move |mark| mark.lane == lane)
+    }
+
+    /// The reason for the wait that is under way when the scene ends.
+    ///
+    /// A record that waits for a stalled follower first waits a millisecond for a request in
+    /// flight. The row stands for all the time until the next one, so the last reason counts.
     pub fn reason_in<'p>(&self, periods: &'p [WaitPeriod]) -> Option<&'p WaitReason> {
         let now = self.end.at;
-        if self.is_interrupted() {
-            let mut earlier = periods.iter().take_while(|period| period.start < now);
-            return earlier
-                .find(|period| now < period.end_or_forever())
-                .map(|period| &period.by);
-        }
-
-        let until = self.next.map_or(now, |next| next.since(Millis(1)).max(now));
-        let begun = &periods[..periods.partition_point(|period| period.start <= until)];
+        let next = self.next.unwrap_or(now.plus(Millis(1)));
+        let begun = &periods[..periods.partition_point(|period| period.start < next)];
         begun
             .last()
             .filter(|last| now < last.end_or_forever())
             .map(|last| &last.by)
     }
 
-    /// Whether the next scene opens in the millisecond in which this one ends. Periods have only
-    /// times, so one that begins then may be the next scene's effect.
+    /// Whether the row's last millisecond goes on in another row.
     fn is_interrupted(&self) -> bool {
-        self.next == Some(self.end.at)
+        self.is_initial || self.next == Some(self.end.at)
     }
 
     /// Whether no leader serves clients at the end of the scene.
     pub fn is_offline(&self) -> bool {
+        let status = self.status;
+        let is_taking_over = self.takeover.is_some_and(|it| it.promptly_at.is_some());
+        let acts_as_leader = |id: &BrokerId| is_taking_over || status.leaders.contains(*id);
+        let leader = status.partition.leader.filter(acts_as_leader);
+        let is_served = leader.is_some_and(|id| serves_clients(status, id));
+
         let now = self.end.at;
         let mut spans = self.timeline().spans.iter();
         let span = spans.find(|span| span.kind == SpanKind::NoLeader && span.overlaps(now, now));
-
-        if self.is_initial || self.is_interrupted() {
-            // A leader that returns and is replaced within a millisecond does not end the span.
-            let continues = span.is_some_and(|span| span.start < now);
-            !self.status.has_responsive_leader() || (continues && !self.has_reachable_leader())
+        if self.is_interrupted() || is_taking_over {
+            let began_earlier = span.is_some_and(|span| span.start < now);
+            !status.has_responsive_leader() || (began_earlier && !is_served)
         } else {
             span.is_some()
         }
     }
+}
 
-    /// Whether the elected leader acts as one, and both clients can reach it.
-    fn has_reachable_leader(&self) -> bool {
-        let status = self.status;
-        status.partition.leader.is_some_and(|id| {
-            status.leaders.contains(id)
-                && !status.is_unresponsive(id)
-                && !status.is_link_blocked(Node::Producer, id)
-                && !status.is_link_blocked(Node::Consumer, id)
-        })
-    }
+/// Whether a leader responds, and both clients can reach it.
+pub fn serves_clients(status: &ClusterStatus, leader: BrokerId) -> bool {
+    !status.is_unresponsive(leader)
+        && !status.is_link_blocked(Node::Producer, leader)
+        && !status.is_link_blocked(Node::Consumer, leader)
 }

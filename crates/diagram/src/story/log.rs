@@ -11,14 +11,12 @@ use super::LogBlock;
 use super::context::SceneContext;
 use crate::cluster::history::state_at;
 use crate::marks::{LogMarks, RecordMark, logs_have_epochs};
-use crate::part::FigurePart;
 use crate::steps::labels::marker_name;
 
 /// An [`EntryGroup`] with at least this many entries is drawn as one block, such as "m1–3". Two are
 /// enough if the block's name includes the leader epoch.
 const MIN_ENTRIES_PER_RANGE: u64 = 3;
-/// The most blocks drawn for one log. In a longer log, the first block is a "…" that replaces the
-/// earliest entries.
+/// The most blocks drawn for one log.
 const MAX_BLOCKS: usize = 6;
 
 /// Consecutive log entries in the same state, such as committed or dropped, which can be drawn as
@@ -57,36 +55,62 @@ pub fn shows_epochs(run: &Run) -> bool {
 pub fn log_blocks(context: &SceneContext<'_>, cluster: &Cluster, broker: &Broker) -> Vec<LogBlock> {
     let with_epochs = context.shows_epochs;
     let marks = LogMarks::new(cluster, broker, context.commits);
-    let mut groups = entry_groups(cluster, &marks, with_epochs);
-    for batch in dropped_batches(context, broker) {
-        push_or_merge(
-            &mut groups,
-            EntryGroup::new(batch, RecordMark::Dropped, with_epochs),
-            None,
-        );
-    }
+    let dropped = dropped_batches(context, broker);
+    let cut = dropped.first().map_or(Offset(u64::MAX), |batch| batch.base);
 
-    let has_names = context.parts.has(FigurePart::Names);
+    // Dropped records come before their replacements. After them, they would read as the log's end.
+    let mut groups = entry_groups(cluster, &marks, with_epochs, cut);
+    let replacements = groups.split_off(groups.partition_point(|group| group.batch.base < cut));
+    for batch in dropped {
+        let group = EntryGroup::new(batch, RecordMark::Dropped, with_epochs);
+        push_or_merge(&mut groups, group, &[]);
+    }
+    groups.extend(replacements);
+
+    let has_names = !context.text.has_record_offsets();
     let mut blocks: Vec<LogBlock> = groups
         .into_iter()
         .flat_map(|group| blocks_of_group(group, has_names))
         .collect();
-    if blocks.len() > MAX_BLOCKS {
-        let elided = LogBlock {
-            name: "…".to_owned(),
-            mark: None,
-            is_initial: false,
-            epoch: None,
-        };
-        blocks.splice(..=blocks.len() - MAX_BLOCKS, [elided]);
-    }
+    elide(&mut blocks);
     blocks
 }
 
+/// Shortens a log to [`MAX_BLOCKS`] by replacing its earliest blocks with "…". The last dropped block
+/// always stays, as in "… m7 … m20 m21 m22".
+fn elide(blocks: &mut Vec<LogBlock>) {
+    if blocks.len() <= MAX_BLOCKS {
+        return;
+    }
+
+    let dots = || LogBlock {
+        name: "…".to_owned(),
+        mark: None,
+        is_initial: false,
+        epoch: None,
+    };
+    let first_kept = blocks.len() - (MAX_BLOCKS - 1);
+    let dropped = blocks
+        .iter()
+        .rposition(|block| block.mark == Some(RecordMark::Dropped));
+    match dropped.filter(|index| *index < first_kept) {
+        Some(index) => {
+            blocks.splice(index + 1..first_kept + 2, [dots()]);
+            blocks.splice(..index, (index > 0).then(dots));
+        }
+        None => drop(blocks.splice(..first_kept, [dots()])),
+    }
+}
+
 /// Splits a broker's log into groups of entries in the same state, such as committed. It also
-/// splits where the replicas' logs begin to differ, so that the difference is visible.
+/// splits where the replicas' logs begin to differ, so that the difference is visible, and at `cut`.
 /// `with_epochs` splits the initial state's entries by leader epoch.
-fn entry_groups(cluster: &Cluster, marks: &LogMarks<'_>, with_epochs: bool) -> Vec<EntryGroup> {
+fn entry_groups(
+    cluster: &Cluster,
+    marks: &LogMarks<'_>,
+    with_epochs: bool,
+    cut: Offset,
+) -> Vec<EntryGroup> {
     let broker = marks.broker;
     let replicas = &cluster.controller.partition.replicas;
     let others = cluster
@@ -105,7 +129,7 @@ fn entry_groups(cluster: &Cluster, marks: &LogMarks<'_>, with_epochs: bool) -> V
     // The last border lies beyond every log, so the loop below reaches the end of each batch.
     let mut borders: Vec<Offset> = marks
         .borders()
-        .chain([common_prefix_end, Offset(u64::MAX)])
+        .chain([common_prefix_end, cut, Offset(u64::MAX)])
         .collect();
     borders.sort();
 
@@ -118,7 +142,7 @@ fn entry_groups(cluster: &Cluster, marks: &LogMarks<'_>, with_epochs: bool) -> V
                 push_or_merge(
                     &mut groups,
                     EntryGroup::new(batch, mark, with_epochs),
-                    Some(common_prefix_end),
+                    &[common_prefix_end, cut],
                 );
                 from = batch.end();
             }
@@ -128,8 +152,8 @@ fn entry_groups(cluster: &Cluster, marks: &LogMarks<'_>, with_epochs: bool) -> V
 }
 
 /// Extends the last group with `next` if one block can show both, or else starts a new group. Never
-/// merges across `border`.
-fn push_or_merge(groups: &mut Vec<EntryGroup>, next: EntryGroup, border: Option<Offset>) {
+/// merges across one of `borders`.
+fn push_or_merge(groups: &mut Vec<EntryGroup>, next: EntryGroup, borders: &[Offset]) {
     let continues = |last: &EntryGroup| {
         let is_consecutive = match (last.batch.payload, next.batch.payload) {
             (Payload::Records { first }, Payload::Records { first: next }) => {
@@ -140,7 +164,7 @@ fn push_or_merge(groups: &mut Vec<EntryGroup>, next: EntryGroup, border: Option<
         };
         is_consecutive
             && (last.mark, last.epoch) == (next.mark, next.epoch)
-            && border != Some(next.batch.base)
+            && !borders.contains(&next.batch.base)
     };
     match groups.last_mut() {
         Some(last) if continues(last) => last.batch.count += next.batch.count,

@@ -7,7 +7,8 @@ use highwater_i18n::say;
 use highwater_summary::scenes::{Opening, Scene};
 use highwater_summary::{ClusterStatus, LONG_WAIT, Service, ServiceOutage, WaitReason};
 
-use super::context::SceneContext;
+use super::context::{SceneContext, serves_clients};
+use super::takeover::Takeover;
 use super::waits::describe_wait;
 use crate::steps::labels::{duration, plain_label, strong_label};
 use crate::steps::{Label, Tone};
@@ -69,10 +70,20 @@ fn has_cause(status: &ClusterStatus, outage: &ServiceOutage) -> bool {
     }
 }
 
-/// The index of the scene in which an outage ends, if it does before the story.
+/// The index of the scene in which an outage ends, if it does before the story. If a new leader's
+/// prompt takeover ends it, that is the scene of the election.
 fn last_scene(context: &SceneContext<'_>, outage: &ServiceOutage) -> Option<usize> {
     let end = outage.period.end.filter(|end| *end <= context.limit)?;
-    Some(scene_at(context, end))
+    let index = context.index();
+    let ends_outage = |scene: &&Scene| {
+        let status = index.status_after_events(scene.events.end);
+        Takeover::after(context.run(), index, scene.events.end, context.limit)
+            .is_some_and(|it| it.promptly_at == Some(end) && serves_clients(status, it.winner))
+    };
+
+    let last = scene_at(context, end);
+    let earlier = context.scenes[..last].iter().rev();
+    Some(last - earlier.take_while(ends_outage).count())
 }
 
 /// Returns a row's outage labels, such as "writes stop" or "reads resume after 9 s". An outage that
@@ -108,11 +119,13 @@ fn outage_label(
     let is_endless = context.is_last && outage.endless && context.limit >= context.run().end;
     // If no send was in progress, writes only "would" stop.
     let is_real = !outage.is_idle;
+    let resumes = context.timeline().outages.resumes(service, outage);
     let length = if ends { outage.period.duration() } else { None };
 
     let mut words = match (begins, length.map(duration)) {
         (true, Some(wait)) if is_real => say!(text, StoryStopsFor, name, wait),
         (true, Some(wait)) => say!(text, StoryWouldStopFor, name, wait),
+        (false, Some(wait)) if !resumes => say!(text, StoryWereStopped, name, wait),
         (false, Some(wait)) if is_real => say!(text, StoryResumes, name, wait),
         (false, Some(wait)) => say!(text, StoryCouldResume, name, wait),
         (_, None) if is_endless => {

@@ -4,6 +4,7 @@ use highwater_core::kafka::broker::Broker;
 use highwater_core::kafka::cluster::Cluster;
 use highwater_core::kafka::ids::{BrokerId, Millis};
 use highwater_i18n::say;
+use highwater_summary::scenes::FetchRows;
 use highwater_summary::{BrokerFault, ReplicaRole};
 
 use super::context::SceneContext;
@@ -56,7 +57,12 @@ fn replica_cell(context: &SceneContext<'_>, cluster: &Cluster, broker: &Broker) 
     let text = context.text;
     let status = context.status;
     let is_eligible = context.shows_elr && status.partition.elr.contains(broker.id);
+    let takeover = context.takeover.filter(|it| it.winner == broker.id);
     let (line, role) = match status.role_of(broker.id) {
+        _ if let Some(takeover) = takeover => match takeover.promptly_at {
+            Some(_) => (Some(Line::Leader), say!(text, TimelineLeader)),
+            None => (Some(Line::Leader), say!(text, StoryElected)),
+        },
         ReplicaRole::Down if is_eligible => (None, say!(text, StoryDownInElr)),
         ReplicaRole::Down => (None, say!(text, TimelineDown)),
         ReplicaRole::Leader => (Some(Line::Leader), say!(text, TimelineLeader)),
@@ -102,12 +108,32 @@ fn replica_cell(context: &SceneContext<'_>, cluster: &Cluster, broker: &Broker) 
         } else {
             String::new()
         },
+        reported_leo: describe_reported_leo(context, cluster, broker).unwrap_or_default(),
         lag: if context.parts.has(FigurePart::Lateness) && context.shows_times() {
             hw_lag_bar(context, broker.id, stall.is_some())
         } else {
             None
         },
     }
+}
+
+/// Says what the leader knows of a follower that has fetched records but not reported them yet. The
+/// leader computes the HW from that LEO, so it explains a HW below every log's end.
+fn describe_reported_leo(
+    context: &SceneContext<'_>,
+    cluster: &Cluster,
+    follower: &Broker,
+) -> Option<String> {
+    if context.input.scenes.fetch_rows() != FetchRows::Each || !follower.is_up() {
+        return None;
+    }
+
+    let leader = cluster
+        .broker(cluster.controller.partition.leader?)?
+        .leader()?;
+    let offset = leader.followers.get(&follower.id)?.leo?;
+    let words = || say!(context.text, ClusterReportedLeo, offset).replace("LEO ", "LEO\u{a0}");
+    (offset < follower.leo()).then(words)
 }
 
 /// Shows the follower's longest wait for one HW. Only waits that began in this scene count, so that

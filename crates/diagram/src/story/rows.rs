@@ -10,6 +10,7 @@ use highwater_i18n::{Text, say};
 use highwater_summary::scenes::{LONG_PAUSE, Opening, Role, Scene};
 
 use super::context::SceneContext;
+use super::takeover::Takeover;
 use super::{
     ReplicaCell, SceneHeading, Story, StoryRow, StorySource, causes, clients, consequences, log,
     partition, replica, scene_title,
@@ -177,9 +178,6 @@ fn build_rows(
         let next = scenes[..count].get(index + 1).map(|next| next.start.at);
         let past = history::events(run, end);
         commits.advance(past);
-        let by_offset = (!parts.has(FigurePart::Names))
-            .then(|| text.with_record_offsets(input.verdict, past.len() as u32));
-        let text = by_offset.as_ref().unwrap_or(text);
 
         let context = SceneContext {
             text,
@@ -204,6 +202,7 @@ fn build_rows(
             is_initial: scene.opening == Opening::Start && index + 1 < count,
             is_last: index + 1 == count,
             status: input.source.index.status_after_events(past.len() as u32),
+            takeover: Takeover::after(run, input.source.index, past.len() as u32, limit.at),
             commits: &commits,
             parts,
             shows_epochs,

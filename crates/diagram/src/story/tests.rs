@@ -1,3 +1,5 @@
+mod elections;
+mod fetches;
 mod moments;
 mod start;
 
@@ -274,7 +276,7 @@ fn logs_that_start_out_diverged_name_their_epochs() {
              / broker 2 log=5:2,6:6 hw=5 down / at 10ms start 2",
         )],
         "Broker 1: #0–1 ep 5 #2–4 ep 6 #5–6 ep 7; leader | Broker 2: #0–1 ep 5 #2–4 ep 6 #5–7 ep 6; down \
-             … #5–6 ep 7 #5–7 ep 6 (dropped)",
+             … #5–7 ep 6 (dropped) #5–6 ep 7",
     );
 }
 

@@ -14,6 +14,7 @@ use highwater_i18n::{Arg, Key, Text, say};
 use highwater_summary::scenes::{Opening, Scene, ZoneChange};
 use highwater_summary::{BrokerExit, ExitReason, RunIndex, Service};
 
+use super::fetches::title_of_fetches;
 use crate::steps::labels::describe_no_leader;
 
 /// The title of a scene, covering its steps up to `until`.
@@ -48,6 +49,7 @@ pub fn scene_title(
         Opening::Step(first) => {
             let steps = steps_in_title(run, scene, first, until);
             title_of_sends(text, run, scene, &steps, until)
+                .or_else(|| title_of_fetches(text, run, scene, &steps))
                 .or_else(|| title_of_link_cuts(text, run, &steps))
                 .or_else(|| title_of_broker_steps(text, run, index, &steps))
                 .unwrap_or_else(|| fallback_title(text, run, &steps))
@@ -197,11 +199,6 @@ fn broker_and_title_key(action: &Action) -> Option<(BrokerId, Key)> {
         Action::Bounce { broker, .. } => (broker, Key::SceneBounce),
         Action::PauseFetch(broker) => (broker, Key::ScenePauseFetch),
         Action::ResumeFetch(broker) => (broker, Key::SceneResumeFetch),
-        Action::Fetch {
-            broker,
-            lose_response: false,
-            ..
-        } => (broker, Key::SceneFetch),
         Action::CatchUp(broker) => (broker, Key::SceneCatchUp),
         Action::Freeze(broker) => (broker, Key::SceneFreeze),
         Action::Thaw(broker) => (broker, Key::SceneThaw),

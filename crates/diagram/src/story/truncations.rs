@@ -1,4 +1,8 @@
 //! Words the truncations of a scene, each with the number that decided it.
+//!
+//! Each truncation that shaped a log gets a phrase, and brokers that truncate alike share one. For
+//! example, a restarted broker 2 cuts its log to 8 and, after asking again, to 5, where broker 3
+//! cuts its own. The row then says "brokers 2 and 3 truncate to 5, where epoch 6 ends".
 
 use highwater_core::kafka::cluster::Cluster;
 use highwater_core::kafka::event::{Event, EventKind, Incident, TruncationReason};
@@ -20,9 +24,22 @@ struct Cut {
     is_older_hw: bool,
 }
 
-/// Returns phrases such as "broker 3 truncates to 5, where epoch 6 ends", in order of time. Brokers
-/// that truncate alike share a phrase, and those with a wiped disk get none.
+/// Returns the phrases for the truncations among `events`, in order of time.
 pub fn describe_truncations(text: &Text, run: &Run, events: &[Event]) -> Vec<String> {
+    let mut cuts = deciding_cuts(run, events);
+    let mut phrases = Vec::new();
+    while let Some(&(_, cut)) = cuts.first() {
+        let alike = cuts.extract_if(.., |(_, other)| *other == cut);
+        let brokers = broker_list(&alike.map(|(broker, _)| broker).collect());
+        phrases.push(describe(text, brokers, cut));
+    }
+    phrases
+}
+
+/// The truncations that need words. A cut at an epoch's end does not if the broker cuts again,
+/// because it was only a round in the search for where the logs diverge. Nor does the deletion of a
+/// wiped disk, which the row's title tells.
+fn deciding_cuts(run: &Run, events: &[Event]) -> Vec<(BrokerId, Cut)> {
     let is_wiped = |broker| {
         let what = Incident::DiskWiped;
         events
@@ -38,24 +55,18 @@ pub fn describe_truncations(text: &Text, run: &Run, events: &[Event]) -> Vec<Str
         else {
             continue;
         };
-        let cut = Cut {
-            offset: to,
-            reason,
-            is_older_hw: reason == TruncationReason::Hw && has_older_hw(run, broker, event.id),
-        };
-        // A follower can need several rounds to find where the logs diverge. The last one decides.
-        cuts.retain(|(other, earlier)| *other != broker || !is_at_epoch_end(earlier.reason));
-        cuts.push((broker, cut));
-    }
-    cuts.retain(|(broker, cut)| cut.reason != TruncationReason::Deleted || !is_wiped(*broker));
 
-    let mut phrases = Vec::new();
-    while let Some(&(_, cut)) = cuts.first() {
-        let alike = cuts.extract_if(.., |(_, other)| *other == cut);
-        let brokers = broker_list(&alike.map(|(broker, _)| broker).collect());
-        phrases.push(describe(text, brokers, cut));
+        cuts.retain(|(other, earlier)| *other != broker || !is_at_epoch_end(earlier.reason));
+        if reason != TruncationReason::Deleted || !is_wiped(broker) {
+            let cut = Cut {
+                offset: to,
+                reason,
+                is_older_hw: reason == TruncationReason::Hw && has_older_hw(run, broker, event.id),
+            };
+            cuts.push((broker, cut));
+        }
     }
-    phrases
+    cuts
 }
 
 fn is_at_epoch_end(reason: TruncationReason) -> bool {
@@ -78,8 +89,9 @@ fn describe(text: &Text, brokers: Vec<BrokerId>, cut: Cut) -> String {
     }
 }
 
-/// Explains why brokers keep the records that they drop in the same scene of a compared run without
-/// leader epochs.
+/// In a comparison across KIP-101, names the truncations that do not happen, because nothing else in
+/// this run's row shows the difference. If broker 2 cuts offset 1 on Kafka 0.10, its row for 0.11
+/// says "broker 2 keeps offset 1: it truncates by leader epoch, not to its HW".
 pub fn describe_kept_records(context: &SceneContext<'_>, cluster: &Cluster) -> Vec<String> {
     let Some((other, scene)) = context.compared else {
         return Vec::new();

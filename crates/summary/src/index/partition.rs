@@ -44,6 +44,19 @@ pub enum ElectionKind {
 }
 
 impl Election {
+    /// The event in which the winner hears of this election and starts to lead. `None` if it stops
+    /// first, or never hears of it.
+    pub fn takeover(self, run: &Run) -> Option<&Event> {
+        let mut later = run.events[self.event.0 as usize..].iter();
+        let first = later.find(|event| match event.kind {
+            EventKind::BecameLeader { broker, .. } | EventKind::BrokerStopped { broker, .. } => {
+                broker == self.winner
+            }
+            _ => false,
+        });
+        first.filter(|event| matches!(event.kind, EventKind::BecameLeader { .. }))
+    }
+
     /// Whether the topic had `unclean.leader.election.enable=false` at this election of `run`.
     pub fn had_unclean_off(self, run: &Run) -> bool {
         let state = run.at(run.after(self.event));
@@ -110,9 +123,7 @@ impl PartitionChange {
     pub fn is_planned(&self) -> bool {
         let is_forced = matches!(
             self.reason,
-            ChangeReason::SessionExpired(_)
-                | ChangeReason::Registered { .. }
-                | ChangeReason::Unregistered(_)
+            ChangeReason::SessionExpired(_) | ChangeReason::Registered { .. }
         );
         self.before.leader.is_some() && !is_forced
     }

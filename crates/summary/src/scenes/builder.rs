@@ -10,7 +10,7 @@ use highwater_core::kafka::settings::FetchMode;
 use highwater_core::scenario::{Action, Script, Statement, StepOrigin};
 use highwater_core::sim::{Instant, Run};
 
-use super::{LONG_PAUSE, Opening, Role, Scene, ZoneChange, has_steady_traffic};
+use super::{FetchRows, LONG_PAUSE, Opening, Role, Scene, ZoneChange, has_steady_traffic};
 use crate::{BrokerExit, NOTICEABLE, PartitionChange, RunIndex, Service, Summary};
 
 /// An ISR shrink at most this long after a step or timer counts as its result, and shares its
@@ -19,12 +19,17 @@ const MAX_DIRECT_SHRINK_DELAY: Millis = Millis(100);
 
 /// Divides a run into scenes. The caller still has to set each scene's `end`, `events.end` and
 /// `role`.
-pub fn build_scenes(script: &Script, run: &Run, summary: &Summary) -> Vec<Scene> {
+pub fn build_scenes(
+    script: &Script,
+    run: &Run,
+    summary: &Summary,
+    fetch_rows: FetchRows,
+) -> Vec<Scene> {
     let ends = |service| {
         let with_sends = summary
             .outages
             .long_outages(service)
-            .filter(|outage| !outage.is_idle);
+            .filter(move |outage| !outage.is_idle && summary.outages.resumes(service, outage));
         with_sends.filter_map(move |outage| Some((outage.period.end?, service)))
     };
     // Writes are inserted last, so they name the scene if both resume in the same millisecond.
@@ -33,7 +38,7 @@ pub fn build_scenes(script: &Script, run: &Run, summary: &Summary) -> Vec<Scene>
         recoveries.insert(at, service);
     }
 
-    let mut builder = SceneBuilder::new(script, run, &summary.index);
+    let mut builder = SceneBuilder::new(script, run, &summary.index, fetch_rows);
     for events in run.events.chunk_by(|a, b| a.at == b.at) {
         for event in events {
             builder.add_event(event);
@@ -112,7 +117,7 @@ fn zone_change(statement: &Statement) -> Option<(ZoneChange, String)> {
     Some((change, name.to_owned()))
 }
 
-fn empty_scene(opening: Opening, first_event: u32, start: Instant) -> Scene {
+fn empty_scene(opening: Opening, first_event: u32, start: Instant, fetch_rows: FetchRows) -> Scene {
     Scene {
         opening,
         steps: Vec::new(),
@@ -123,6 +128,7 @@ fn empty_scene(opening: Opening, first_event: u32, start: Instant) -> Scene {
         pause: Millis(0),
         role: Role::Context,
         zone: None,
+        fetch_rows,
     }
 }
 
@@ -131,6 +137,7 @@ struct SceneBuilder<'a> {
     index: &'a RunIndex,
     script: &'a Script,
     has_steady_traffic: bool,
+    fetch_rows: FetchRows,
     scenes: Vec<Scene>,
     /// When the current scene opened, or the time of its latest step. Waits and sends under steady
     /// traffic do not update it.
@@ -148,13 +155,24 @@ struct SceneBuilder<'a> {
 }
 
 impl<'a> SceneBuilder<'a> {
-    fn new(script: &'a Script, run: &'a Run, index: &'a RunIndex) -> SceneBuilder<'a> {
+    fn new(
+        script: &'a Script,
+        run: &'a Run,
+        index: &'a RunIndex,
+        fetch_rows: FetchRows,
+    ) -> SceneBuilder<'a> {
         SceneBuilder {
             run,
             index,
             script,
             has_steady_traffic: has_steady_traffic(run),
-            scenes: vec![empty_scene(Opening::Start, 0, Instant::default())],
+            fetch_rows,
+            scenes: vec![empty_scene(
+                Opening::Start,
+                0,
+                Instant::default(),
+                fetch_rows,
+            )],
             last_action_at: Millis(0),
             has_partition_changed: false,
             is_scene_closed: false,
@@ -307,6 +325,9 @@ impl<'a> SceneBuilder<'a> {
         match scene.opening {
             Opening::Start | Opening::Replication => false,
             _ if self.is_scene_closed => false,
+            _ if self.fetch_rows == FetchRows::Each && matches!(action, Action::Fetch { .. }) => {
+                false
+            }
             _ if is_lossy_or_repeated_send(action) && !self.has_steady_traffic => false,
             _ if is_send && self.has_steady_traffic => true,
             Opening::Timer(_) | Opening::Recovery(_) => false,
@@ -409,7 +430,7 @@ impl<'a> SceneBuilder<'a> {
 
         self.scenes.push(Scene {
             pause: event.at.since(self.last_action_at),
-            ..empty_scene(opening, first.0, self.run.after(event.id))
+            ..empty_scene(opening, first.0, self.run.after(event.id), self.fetch_rows)
         });
         self.last_action_at = event.at;
         self.has_partition_changed = false;

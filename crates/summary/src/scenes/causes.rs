@@ -4,7 +4,7 @@ use highwater_core::kafka::cause::Rule;
 use highwater_core::kafka::event::{EventKind, LinkState};
 use highwater_core::kafka::ids::{BrokerId, BrokerSet, EventId, Millis, Offset};
 use highwater_core::kafka::message::Node;
-use highwater_core::sim::{Instant, Run, Verdict};
+use highwater_core::sim::{Instant, RecordVerdict, Run, Verdict};
 
 use super::{Role, Scenes};
 use crate::answer::{Availability, Data, Period};
@@ -26,11 +26,12 @@ pub fn assign_roles(scenes: &mut Scenes, run: &Run, verdict: &Verdict, summary: 
         }
     }
     for (event, _) in &summary.losses.unnamed {
-        scenes.mark(*event, Role::Loss);
+        let event = deciding_event(run, &summary.index, *event, None);
+        scenes.mark(event, Role::Loss);
     }
 
     if let Data::Lost { .. } = answer.data {
-        scenes.mark_lost_records(verdict, &summary.losses);
+        scenes.mark_lost_records(run, verdict, summary);
         if let Some((offset, loss)) = first_loss(verdict, &summary.losses) {
             scenes.mark_truncations_to_hw(run, offset, loss);
         }
@@ -40,6 +41,35 @@ pub fn assign_roles(scenes: &mut Scenes, run: &Run, verdict: &Verdict, summary: 
     if let Data::LogsDiffer(difference) = &answer.data {
         scenes.mark_incomplete_truncations(run, &difference.brokers);
     }
+}
+
+/// The event whose scene tells of a `loss`. `record` is the lost one, if the script sent it.
+///
+/// A record is lost when a broker starts to lead without it, but the election has decided that, and
+/// other steps can come between the two. Only a record that the old leader still served after the
+/// election stays with the later event.
+pub fn deciding_event(
+    run: &Run,
+    index: &RunIndex,
+    loss: EventId,
+    record: Option<&RecordVerdict>,
+) -> EventId {
+    let EventKind::BecameLeader { broker, .. } = run.events[loss.0 as usize].kind else {
+        return loss;
+    };
+
+    let history = record.into_iter().flat_map(|record| {
+        let appended = record.appended.last().map(|append| append.since);
+        [appended, record.acknowledged, record.visible]
+    });
+    let last_served = history.flatten().map(|since| since.event).max();
+
+    let mut elections = index.elections();
+    elections
+        .rfind(|election| election.event < loss && election.winner == broker)
+        .filter(|election| last_served < Some(election.event))
+        .filter(|election| election.takeover(run).is_some_and(|it| it.id == loss))
+        .map_or(loss, |election| election.event)
 }
 
 /// The offset of the first lost record, sent or initial, and the event of its loss.
@@ -62,11 +92,12 @@ impl Scenes {
         }
     }
 
-    fn mark_lost_records(&mut self, verdict: &Verdict, losses: &Losses) {
+    fn mark_lost_records(&mut self, run: &Run, verdict: &Verdict, summary: &Summary) {
         for record in &verdict.records {
-            let Some(loss) = losses.event_of(record.record) else {
+            let Some(loss) = summary.losses.event_of(record.record) else {
                 continue;
             };
+            let loss = deciding_event(run, &summary.index, loss, Some(record));
             self.mark(loss, Role::Loss);
             if let Some(ack) = record.acknowledged {
                 self.mark(ack.event, Role::AckOfLost);

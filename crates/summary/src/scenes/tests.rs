@@ -75,3 +75,35 @@ fn no_log_changes_between_the_end_of_a_scene_and_the_next() {
         }
     }
 }
+
+#[test]
+fn with_a_row_for_each_fetch_a_scene_ends_when_the_leader_knows_its_offset() {
+    let mut fetches = 0;
+    for seed in test_sample::of(0..150) {
+        let run = sim::run(&random::scenario(seed));
+        let Analysis {
+            verdict, summary, ..
+        } = Analysis::of(&run);
+        let script = run.scenario.clone().into();
+        let scenes = Scenes::with_fetch_rows(&script, &run, &verdict, &summary, FetchRows::Each);
+
+        for scene in scenes.all() {
+            for &step in &scene.steps {
+                if let Action::Fetch { .. } = run.scenario.steps[step as usize].action {
+                    assert_eq!(scene.opening, Opening::Step(step), "seed {seed}");
+                    fetches += 1;
+                }
+            }
+
+            let events = &run.events[scene.events.start as usize..scene.events.end as usize];
+            let mut reports = events
+                .iter()
+                .filter(|event| matches!(event.kind, EventKind::FollowerStateUpdated { .. }));
+            assert!(
+                reports.all(|it| run.after(it.id) <= scene.end),
+                "seed {seed}"
+            );
+        }
+    }
+    assert!(fetches > test_sample::floor(10), "only {fetches} fetches");
+}

@@ -98,6 +98,10 @@ pub fn ReplicaCellView(
                 </p>
             }
         });
+        let offsets = [cell.offsets, cell.reported_leo]
+            .into_iter()
+            .filter(|words| !words.is_empty())
+            .map(|words| view! { <p class="st-role st-offsets">{words}</p> });
         let blocks = cell.blocks.into_iter().map(
             |LogBlock { name, mark, .. }| view! { <i class=mark.map(RecordMark::class)>{name}</i> },
         );
@@ -111,9 +115,7 @@ pub fn ReplicaCellView(
             >
                 {column_label_view(name.get())}
                 <p class="st-blocks">{blocks.collect_view()}</p>
-                {(!cell.offsets.is_empty()).then(|| view! {
-                    <p class="st-role st-offsets">{cell.offsets}</p>
-                })}
+                {offsets.collect_view()}
                 {(!cell.role.is_empty()).then(|| view! { <p class="st-role">{cell.role}</p> })}
                 {lag}
             </div>
