@@ -33,7 +33,7 @@
 
   /** Points the placeholder's links at the same figure in the lab. Only the app follows a `lab` parameter, once it has checked it. */
   function completeLinks() {
-    const ofFigure = /^(show|controls|buttons|start|end|question|caption|heading|answer|rows|columns|hide|layout|broker-names|scene-titles)(=|$)/;
+    const ofFigure = /^(show|controls|buttons|start|end|question|caption|heading|answer|rows|columns|hide|layout|broker-names|scene-titles|fetch-rows)(=|$)/;
     const ofFrame = /^(theme|autoplay|height|load|lab)(=|$)/;
     const parts = location.search.split(/[?&]/).filter((part) => part && !ofFrame.test(part));
     const search = parts.filter((part) => !ofFigure.test(part)).join("&");

@@ -7,9 +7,11 @@ use highwater_core::kafka::ids::{BrokerId, Millis};
 use highwater_core::scenario::{Counted, Expected, names, nearest, time};
 use highwater_diagram::part::{FigurePart, PartView};
 use highwater_diagram::style::Theme;
+use highwater_summary::scenes::FetchRows;
 
 use super::{LinkError, query};
 use crate::controls::{Button, Buttons};
+use crate::figure::names::is_broker_name;
 use crate::figure::{AnswerLength, FigureSpec};
 use crate::snippet::hosting;
 use crate::toggle::Toggle;
@@ -52,6 +54,7 @@ pub const NAMES: &[&str] = &[
     "buttons",
     "broker-names",
     "scene-titles",
+    "fetch-rows",
 ];
 /// The valid values of the `layout` attribute, which arranges the cluster view.
 const LAYOUTS: &[&str] = &["rows", "tree"];
@@ -62,8 +65,6 @@ const LOADS: &[&str] = &["near", "touch"];
 pub const LONGEST: usize = 600;
 /// The maximum length of a row's title, in characters.
 const LONGEST_TITLE: usize = 120;
-/// The maximum length of a broker's name.
-const LONGEST_NAME: usize = 4;
 /// The maximum number of runs in a table of outcomes: its rows times its columns.
 pub const MAX_RUNS: usize = 12;
 /// The minimum and maximum of the widget's `height` attribute, in px.
@@ -346,16 +347,10 @@ fn set_broker_names(options: &mut WidgetOptions, list: &str) {
     }
 }
 
-/// A name begins with a capital, so that it cannot be taken for another broker's id.
 fn parse_broker_name(entry: &str) -> Option<(BrokerId, String)> {
     let (id, name) = entry.split_once(':')?;
     let name = name.trim();
-    let is_valid = name.len() <= LONGEST_NAME
-        && name.starts_with(|c: char| c.is_ascii_uppercase())
-        && name
-            .chars()
-            .all(|c| c.is_ascii_uppercase() || c.is_ascii_digit());
-    is_valid.then_some((BrokerId(id.trim().parse().ok()?), name.to_owned()))
+    is_broker_name(name).then_some((BrokerId(id.trim().parse().ok()?), name.to_owned()))
 }
 
 /// Reads `KIND` or `KIND: wording`, such as `lost: Which records are gone?`.
@@ -410,6 +405,11 @@ fn set_attribute(options: &mut WidgetOptions, name: &str, word: &str) {
         },
         "layout" if LAYOUTS.contains(&word) => options.figure.parts.tree = word == "tree",
         "layout" => reject_attribute(options, name, word, Expected::OneOf(LAYOUTS)),
+        "fetch-rows" => match word {
+            "merged" => options.figure.fetch_rows = FetchRows::Merged,
+            "each" => options.figure.fetch_rows = FetchRows::Each,
+            _ => reject_attribute(options, name, word, Expected::OneOf(&["merged", "each"])),
+        },
         "load" if LOADS.contains(&word) => {}
         "load" => reject_attribute(options, name, word, Expected::OneOf(LOADS)),
         "answer" => match word {

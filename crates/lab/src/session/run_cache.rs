@@ -4,6 +4,7 @@
 use std::sync::Arc;
 
 use highwater_core::scenario::Script;
+use highwater_summary::scenes::FetchRows;
 
 use super::run_result::RunResult;
 
@@ -13,29 +14,34 @@ const MAX_EVENTS: usize = 60_000;
 
 /// A least-recently-used cache, newest last.
 #[derive(Clone, Debug, Default)]
-pub(super) struct RunCache(Vec<Arc<RunResult>>);
+pub(super) struct RunCache {
+    runs: Vec<Arc<RunResult>>,
+    /// How the scenes of the returned runs group `fetch` steps.
+    pub(super) fetch_rows: FetchRows,
+}
 
 impl RunCache {
     pub(super) fn get_or_run(&mut self, script: &Script) -> Arc<RunResult> {
-        let known = self.0.iter().find(|result| result.is_run_of(script));
+        let known = self.runs.iter().position(|result| result.is_run_of(script));
         let result = known
-            .cloned()
+            .map(|index| self.runs.remove(index))
             .unwrap_or_else(|| RunResult::of_script(script.clone()));
+        let result = result.with_fetch_rows(self.fetch_rows);
         self.insert_and_evict(&result);
         result
     }
 
     /// Never evicts `result` itself, even if it alone exceeds [`MAX_EVENTS`].
     fn insert_and_evict(&mut self, result: &Arc<RunResult>) {
-        self.0.retain(|kept| !Arc::ptr_eq(kept, result));
-        self.0.push(result.clone());
-        while self.0.len() > 1 && (self.0.len() > MAX_RUNS || self.event_count() > MAX_EVENTS) {
-            self.0.remove(0);
+        self.runs.push(result.clone());
+        while self.runs.len() > 1 && (self.runs.len() > MAX_RUNS || self.event_count() > MAX_EVENTS)
+        {
+            self.runs.remove(0);
         }
     }
 
     fn event_count(&self) -> usize {
-        self.0.iter().map(|result| result.run.events.len()).sum()
+        self.runs.iter().map(|result| result.run.events.len()).sum()
     }
 }
 

@@ -12,7 +12,7 @@ use highwater_diagram::timeline::Timeline;
 use highwater_i18n::Text;
 use highwater_i18n::headline::{Headline, headline};
 use highwater_summary::flip::KnownRun;
-use highwater_summary::scenes::Scenes;
+use highwater_summary::scenes::{FetchRows, Scenes};
 use highwater_summary::trial::AnalyzedRun;
 use highwater_summary::{Analysis, Answer, History, RunIndex, Summary};
 
@@ -85,6 +85,16 @@ impl RunResult {
             moments,
             times,
         })
+    }
+
+    /// The same run, with scenes that group its `fetch` steps as `fetch_rows` says.
+    pub(super) fn with_fetch_rows(mut self: Arc<Self>, fetch_rows: FetchRows) -> Arc<RunResult> {
+        if self.scenes.fetch_rows() != fetch_rows {
+            let it = Arc::make_mut(&mut self);
+            it.scenes =
+                Scenes::with_fetch_rows(&it.script, &it.run, &it.verdict, &it.summary, fetch_rows);
+        }
+        self
     }
 
     /// The run's outcome as the application sees it, such as lost records and outages of writes and

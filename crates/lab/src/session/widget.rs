@@ -1,5 +1,9 @@
 //! Applies a widget's options and its host page's requests to a session.
 
+mod missing_run;
+
+use std::sync::Arc;
+
 use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis};
 use highwater_core::scenario::{Action, Expected, names, nearest, time};
 use highwater_core::sim::Instant;
@@ -8,6 +12,7 @@ use highwater_diagram::part::FigurePart;
 use highwater_diagram::style::Theme;
 use highwater_diagram::view::TimelineView;
 use highwater_summary::answer::Data;
+use highwater_summary::scenes::FetchRows;
 
 use super::command::Command;
 use super::state::Session;
@@ -22,6 +27,7 @@ use highwater_diagram::svg::Tenths;
 pub use super::playback::player::Window;
 pub use super::prompt::Prompt;
 pub use crate::link::widget::WidgetOptions;
+pub use missing_run::missing_run_messages;
 
 impl Session {
     /// Creates an embedded widget's session and options from the URL query of `embed.html`.
@@ -38,6 +44,7 @@ impl Session {
     /// this after it loads.
     pub fn apply_widget_options(&mut self, options: &mut WidgetOptions) {
         self.leave_live_play();
+        self.set_fetch_rows(options.figure.fetch_rows);
         if options.figure.has_buttons() && !self.scenario.has_traffic() {
             let found = std::mem::take(&mut options.figure.buttons).attribute();
             let mistake = LinkError::new("buttons", 0, &found, widget::TRAFFIC_STEP);
@@ -57,6 +64,15 @@ impl Session {
             options
                 .mistakes
                 .extend(opened.mistakes.iter().map(suggest_attribute));
+        }
+    }
+
+    /// Regroups the `fetch` steps in the scenes of runs A and B, and of every later run.
+    fn set_fetch_rows(&mut self, fetch_rows: FetchRows) {
+        self.cache.fetch_rows = fetch_rows;
+        self.result = self.result.clone().with_fetch_rows(fetch_rows);
+        if let Some(b) = self.compared.as_mut().map(Arc::make_mut) {
+            b.result = b.result.clone().with_fetch_rows(fetch_rows);
         }
     }
 
