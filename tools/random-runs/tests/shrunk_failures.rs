@@ -2,12 +2,16 @@
 
 use highwater_core::scenario::parse;
 use random_runs::Case;
+use random_runs::claims::check_outage_lengths;
 use random_runs::findings::check_findings;
+use random_runs::findings::flips::check_flips;
 use random_runs::prevention::check_prevention_advice;
 use random_runs::repairs::check_named_repairs;
-use random_runs::views::check_story_completeness;
-use random_runs::views::live::check_present_causes;
+use random_runs::unused_settings::check_unused_settings;
+use random_runs::views::live::{check_live_screen, check_present_causes};
+use random_runs::views::records::check_record_marks;
 use random_runs::views::strips::check_strips;
+use random_runs::views::{check_broker_roles, check_story_completeness, check_story_rows};
 
 #[track_caller]
 fn assert_passes(check: fn(&Case) -> Result<u64, String>, script: &str) {
@@ -111,6 +115,71 @@ fn story_shows_a_loss_that_the_read_replica_never_served() {
 }
 
 #[test]
+fn a_step_just_after_an_election_does_not_take_its_loss() {
+    assert_passes(
+        check_story_rows,
+        "set unclean.leader.election.enable=true min.insync.replicas=1 elr=off
+         then stop 2,3
+         then produce
+         then kill 1
+         then await-fenced 1
+         then start 2,3",
+    );
+}
+
+#[test]
+fn writes_do_not_resume_while_other_followers_are_stalled() {
+    // With the longer timeout, the first record's ack ends the outage.
+    for timeout in ["30s", "60s"] {
+        assert_passes(
+            check_story_completeness,
+            &format!(
+                "set rf=4 request.timeout.ms={timeout}
+                 at 0s pause-fetch 4
+                 at 1s produce
+                 at 36s pause-fetch 3
+                 at 41s pause-fetch 2
+                 at 47s check"
+            ),
+        );
+    }
+}
+
+#[test]
+fn a_run_can_end_between_two_events_of_a_millisecond() {
+    assert_passes(
+        check_broker_roles,
+        "set unclean.leader.election.enable=true broker.session.timeout.ms=500
+         set metadata.latency=30ms settle=1ms
+         start leader=1 epoch=4 partition-epoch=7 isr=1,2 elr=3 last-known-elr=2
+           broker 3
+           broker 1
+           broker 2 down
+         then kill 1
+         then cut-controller 3
+         after 7.664s start 2 no-wait
+         after 0ms start 1
+         then slow-fetch 3 329ms",
+    );
+}
+
+#[test]
+fn a_record_that_is_deleted_as_the_hw_passes_it_is_committed() {
+    assert_passes(
+        check_record_marks,
+        "set min.insync.replicas=4 settle=1ms
+         start leader=3 epoch=2 partition-epoch=5 isr=3 elr=1,2
+           broker 3 log=0:1
+           broker 2 log=0:2,1:3 log-start=38 hw=42
+         then stop 3
+         then start 3
+         after 0ms pause-fetch 1
+         then stop 1
+         then start 1",
+    );
+}
+
+#[test]
 fn writes_go_on_just_before_a_rebalance() {
     assert_passes(
         check_present_causes,
@@ -148,5 +217,265 @@ fn an_endless_pause_is_not_blamed_on_a_shortage_that_ended() {
          after 19ms produce 10 to=4 seq=7
          after 2.527s produce id=p2
          after 11.006s propose-isr 4",
+    );
+}
+
+#[test]
+fn a_skipped_record_pauses_no_reads() {
+    assert_passes(
+        check_findings,
+        "set replicas=1,2,3,4,5
+         set brokers=1,2,3,4,5,6
+         set min.insync.replicas=1
+         set replica.lag.time.max.ms=2000
+         set consumer.reads.from=5
+         set fetch=manual
+         then produce to=1 timeout=2ms id=p1 seq=6
+         after 1ms restart-consumer 1
+         then produce acks=all to=1 id=p2",
+    );
+}
+
+#[test]
+fn a_record_that_only_the_leader_served_pauses_no_reads() {
+    assert_passes(
+        check_findings,
+        "set replicas=1,2,3,4,5
+         set brokers=1,2,3,4,5,6
+         set min.insync.replicas=1
+         set replica.lag.time.max.ms=2000
+         set consumer.reads.from=5
+         set fetch=manual
+         then produce to=1 timeout=2ms id=p1 seq=6
+         after 1ms restart-consumer 1
+         then produce acks=all to=1 id=p2 retry-of=p1",
+    );
+}
+
+#[test]
+fn a_record_under_way_after_its_send_failed_pauses_reads() {
+    assert_passes(
+        check_findings,
+        "set link.latency=40ms
+         set fetch.min.bytes=500
+         after 0ms traffic every 1ms for 2ms
+         at 6.488s produce 10 lose=response
+         after 203ms produce",
+    );
+}
+
+#[test]
+fn a_record_waits_in_the_leaders_log_after_its_send_failed() {
+    assert_passes(
+        check_live_screen,
+        "set replicas=2,3,1
+         set delivery.timeout.ms=0
+         set replica.lag.time.max.ms=400
+         set fetch=manual
+         after 0ms traffic every 20ms for 20ms
+         then heal-all
+         after 13ms stop 2",
+    );
+}
+
+#[test]
+fn a_refused_broker_exits_even_after_a_bounce() {
+    assert_passes(
+        check_findings,
+        "set kafka.version=2.7
+         set metadata.latency=400ms
+         set settle=1ms
+         then power-loss 1 keep=0
+         then config min.insync.replicas=3
+         after 0ms start 1 no-wait
+         after 30ms slow-fetch 1 0ms
+         then bounce 1",
+    );
+}
+
+#[test]
+fn the_delivery_timeout_limits_a_send_with_its_own_timeout() {
+    assert_passes(
+        check_unused_settings,
+        "set request.timeout.ms=200
+         set delivery.timeout.ms=0
+         at 1ms produce timeout=395ms
+         after 3ms produce 4 lose=request",
+    );
+}
+
+#[test]
+fn the_blocked_shutdown_of_the_last_replica_is_named() {
+    assert_passes(
+        check_findings,
+        "set kafka.version=3.2
+         set replicas=1
+         then hold controller 1
+         after 0ms stop 1",
+    );
+}
+
+#[test]
+fn a_restart_just_before_an_unrelated_outage_is_not_named() {
+    assert_passes(
+        check_findings,
+        "set replicas=4,5,1,2,3
+         then stop 5
+         after 13ms start 5
+         after 19ms wipe 3",
+    );
+    assert_passes(
+        check_findings,
+        "set kafka.version=0.10
+         set replicas=3,1,2
+         set auto.leader.rebalance.enable=true
+         set leader.imbalance.check.interval.seconds=7
+         after 0ms produce
+         then blackhole 2
+         then heal 2
+         after 10.572s produce
+         after 682ms stop 3
+         after 7ms start 3
+         after 44ms power-loss 2 keep=0",
+    );
+    assert_passes(
+        check_findings,
+        "set request.timeout.ms=0
+         set settle=1ms
+         then stop 2
+         after 0ms traffic every 20ms for 47ms
+         then start 2",
+    );
+}
+
+#[test]
+fn a_fault_that_only_refreshes_the_producers_metadata_need_not_be_named() {
+    assert_passes(
+        check_findings,
+        "set replica.lag.time.max.ms=2000
+         after 3.416s reassign 2,3
+         after 1.106s pause-fetch 3
+         after 1.254s elect unclean
+         then power-loss 1 keep=0
+         at 5.998s produce 6 acks=1
+         after 3.859s produce timeout=111ms",
+    );
+}
+
+#[test]
+fn a_brief_wait_after_a_late_ack_can_continue_an_outage() {
+    assert_passes(
+        check_outage_lengths,
+        "set client=java
+         after 0ms traffic every 250ms for 7.5s
+         after 5.123s blackhole 2
+         at 6.518s isolate 1
+         at 15.728s heal 1",
+    );
+    assert_passes(
+        check_outage_lengths,
+        "set client=java
+         after 0ms traffic every 250ms for 3.75s
+         after 2.135s kill 2
+         after 7.587s blackhole 3
+         at 12.172s heal 3",
+    );
+}
+
+#[test]
+fn a_fault_that_was_repaired_before_another_has_not_lasted() {
+    assert_passes(
+        check_findings,
+        "set settle=1ms
+         after 9.749s start 3
+         after 8.008s produce id=p1 producer=x
+         after 9.774s retention 1
+         after 5.331s bounce 1
+         then fence 1
+         then power-loss 1 keep=0
+         at 32.874s start 1
+         after 5ms produce
+         then wipe 1",
+    );
+}
+
+#[test]
+fn a_follower_prolongs_an_outage_whose_only_send_reached_no_log() {
+    assert_passes(
+        check_flips,
+        "set producer.metadata=fresh
+         set settle=1ms
+         start leader=none epoch=3 partition-epoch=6 isr=2,3 elr=1 open-transaction=2
+           broker 1 log=1:1,3:2 hw=2
+           broker 3 log=1:1,3:2 hw=2
+         then config min.insync.replicas=3
+         after 0ms produce 3 id=p2 producer=y
+         after 1.508s elect unclean
+         then propose-isr 1,2
+         after 3ms config min.insync.replicas=1
+         then kill 1",
+    );
+}
+
+#[test]
+fn a_send_has_failed_even_if_the_script_resends_it() {
+    assert_passes(
+        check_flips,
+        "set kafka.version=2.6
+         set replicas=2,1
+         after 0ms wipe 1
+         then release-alter-partition 1
+         then produce 5 id=p3 seq=2147483644
+         after 1.91s start 1
+         after 1.689s produce 3 acks=all id=p4 transactional
+         after 2.759s produce id=p5 transactional
+         then check
+         after 48ms produce retry-of=p5 transactional",
+    );
+    assert_passes(
+        check_flips,
+        "set kafka.version=3.7
+         after 138ms produce 2 transactional
+         after 1ms produce id=p2 lose=response
+         at 140ms produce retry-of=p2
+         after 5ms slow-fetch 1 441ms",
+    );
+}
+
+#[test]
+fn a_late_ack_ends_no_outage_in_a_reply() {
+    assert_passes(
+        check_flips,
+        "after 3.681s kill 3
+         after 9ms pause-fetch 2
+         after 0ms traffic every 20ms for 20ms
+         after 0ms fetch 2
+         then produce 4
+         after 550ms start 3",
+    );
+}
+
+#[test]
+fn an_outage_of_reads_is_not_dated_from_an_unrelated_fault() {
+    assert_passes(
+        check_findings,
+        "set client=java
+         then traffic every 1s for 30s
+         after 4.2s stop 3
+         after 12s isolate 3
+         then cut consumer 1",
+    );
+}
+
+#[test]
+fn a_reassignment_under_zookeeper_leaves_no_initial_elr() {
+    assert_passes(
+        check_findings,
+        "set kafka.version=1.0
+         start leader=1 epoch=5 partition-epoch=8 isr=1 elr=2,3 last-known-elr=1
+           broker 3 log=1:2,4:2,5:2 log-start=20 hw=26
+           broker 2 log=1:1,2:2 hw=3
+         after 44.383s reassign 1
+         after 9.858s power-loss 1 keep=0",
     );
 }

@@ -33,7 +33,11 @@ struct Passed {
 }
 
 fn entry_at(broker: &Broker, offset: Offset) -> Option<Batch> {
-    let batch = broker.log.batch_at(offset)?;
+    entry_in(broker.log.batches(), offset)
+}
+
+fn entry_in(log: &[Batch], offset: Offset) -> Option<Batch> {
+    let batch = log.get(log.partition_point(|batch| batch.end() <= offset))?;
     batch.starting_at(offset)?.up_to(offset.plus(1))
 }
 
@@ -41,6 +45,7 @@ fn entry_at(broker: &Broker, offset: Offset) -> Option<Batch> {
 fn run_with_passed_entries(case: &Case) -> Option<(Run, Vec<Passed>)> {
     let mut passed = Vec::new();
     let mut last_seen = Map::<BrokerId, (Offset, bool)>::new();
+    let mut logs = Map::<BrokerId, Vec<Batch>>::new();
     let mut is_long = false;
 
     let run = case.run_watched(&mut |simulation, events| {
@@ -48,11 +53,21 @@ fn run_with_passed_entries(case: &Case) -> Option<(Run, Vec<Passed>)> {
             is_long |= broker.leo() > LONGEST_LOG;
             let by_leader = broker.leader().is_some();
             let state = (broker.hw(), by_leader);
-            if is_long || last_seen.insert(broker.id, state) == Some(state) {
+            if is_long {
                 continue;
             }
 
-            let entries = (0..broker.hw().0).filter_map(|offset| entry_at(broker, Offset(offset)));
+            // One fetch response can move a follower's HW past records and delete them.
+            let log = broker.log.batches();
+            let before = logs.insert(broker.id, log.to_vec()).unwrap_or_default();
+            if last_seen.insert(broker.id, state) == Some(state) {
+                continue;
+            }
+
+            let entries = (0..broker.hw().0).map(Offset).filter_map(|offset| {
+                let is_deleted = offset < broker.log.log_start();
+                entry_in(log, offset).or_else(|| entry_in(&before, offset).filter(|_| is_deleted))
+            });
             passed.extend(entries.map(|entry| Passed {
                 entry,
                 events: events.len(),

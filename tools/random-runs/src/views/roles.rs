@@ -3,7 +3,7 @@
 use highwater_core::kafka::broker::Broker;
 use highwater_core::kafka::event::EventKind;
 use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis};
-use highwater_core::sim::Simulation;
+use highwater_core::sim::{Instant, Run, Simulation};
 use highwater_diagram::charts::Charts;
 use highwater_diagram::marks::{Fill, Line};
 use highwater_diagram::messages::RowKind;
@@ -13,6 +13,7 @@ use highwater_diagram::story::Story;
 use highwater_diagram::timeline::Lane;
 use highwater_diagram::view::TimelineOptions;
 use highwater_i18n::{Text, say};
+use highwater_summary::NOTICEABLE;
 
 use super::ViewInputs;
 use crate::Case;
@@ -67,11 +68,8 @@ fn check_story(views: &ViewInputs, story: &Story) -> Result<(), String> {
     let mut labels = vec![""; story.brokers.len()];
     // A limit can stop a run partway through its last millisecond. Skip rows there, because
     // `Run::at` would replay all of it.
-    for row in story
-        .rows
-        .iter()
-        .filter(|row| !run.cut_off || row.end.at < run.end)
-    {
+    let stopped = run.last().simulation.now;
+    for row in story.rows.iter().filter(|row| row.end.at < stopped) {
         let replayed = run.at(row.end);
         let state = BrokerStates::of(&replayed.simulation);
         for ((&id, cell), label) in story.brokers.iter().zip(&row.replicas).zip(&mut labels) {
@@ -79,12 +77,16 @@ fn check_story(views: &ViewInputs, story: &Story) -> Result<(), String> {
                 cell.fill == Some(Fill::Down),
                 cell.line == Some(Line::Leader),
             );
-            let (is_down, leads) = state.is_down_and_is_leader(id);
-            check_shown_role("Story", id, row.end.at, shown, (is_down, leads))?;
-
             if !cell.role.is_empty() {
                 *label = &cell.role;
             }
+
+            // Story draws the winner of an election as leader before it hears of it, but calls it
+            // so only if it is about to.
+            let (is_down, acts) = state.is_down_and_is_leader(id);
+            let is_winner = shown.1 && !is_down && !acts && state.elected == Some(id);
+            check_shown_role("Story", id, row.end.at, shown, (is_down, acts || is_winner))?;
+            let leads = acts || (is_winner && takes_over_soon(run, id, row.end));
 
             // A stale leader has a leader's line, so only its label tells it from the elected one.
             let says_leader = label.starts_with(&say!(text, TimelineLeader));
@@ -93,7 +95,10 @@ fn check_story(views: &ViewInputs, story: &Story) -> Result<(), String> {
                 replayed.simulation.is_blackholed(id)
             } else {
                 let is_elected = state.elected == Some(id);
-                says_leader == (leads && is_elected) && says_stale == (leads && !is_elected)
+                let says_elected = label.starts_with(&say!(text, StoryElected));
+                (is_winner && says_elected)
+                    || (says_leader == (leads && is_elected)
+                        && says_stale == (leads && !is_elected))
             };
             if !is_right {
                 return Err(format!(
@@ -104,6 +109,13 @@ fn check_story(views: &ViewInputs, story: &Story) -> Result<(), String> {
         }
     }
     Ok(())
+}
+
+fn takes_over_soon(run: &Run, id: BrokerId, after: Instant) -> bool {
+    let later = run.events[run.events_before(after)..].iter();
+    later
+        .take_while(|event| event.at.since(after.at) < NOTICEABLE)
+        .any(|event| matches!(event.kind, EventKind::BecameLeader { broker, .. } if broker == id))
 }
 
 fn check_steps(views: &ViewInputs, samples: &[Sample]) -> Result<(), String> {

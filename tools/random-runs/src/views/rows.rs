@@ -1,14 +1,15 @@
 //! Checks that each row of Story is one moment: its title and its cells agree with the state that
 //! it draws. The title is read from its scene, so no wording is involved.
 
+use highwater_core::kafka::broker::Process;
 use highwater_core::kafka::cluster::Cluster;
 use highwater_core::kafka::event::{Event, EventKind};
-use highwater_core::kafka::ids::BrokerId;
+use highwater_core::kafka::ids::{BrokerId, EventId};
 use highwater_core::kafka::message::Node;
 use highwater_core::scenario::value::StepOutcome;
 use highwater_core::scenario::{Action, Script};
 use highwater_diagram::marks::{Fill, Line};
-use highwater_diagram::story::{ReplicaCell, StoryRow};
+use highwater_diagram::story::{ReplicaCell, Role, StoryRow};
 use highwater_summary::Service;
 use highwater_summary::scenes::{Opening, Scene, Scenes};
 
@@ -55,6 +56,11 @@ pub fn check_story_rows(case: &Case) -> Result<u64, String> {
                 "the clients' cells contradict the leader's",
             ),
             (drawn.begins_its_outage(), "a later row begins its outage"),
+            (
+                drawn.draws_its_winner(),
+                "the winner is not drawn as leader",
+            ),
+            (drawn.has_its_loss(), "a later row has its election's loss"),
         ];
         if let Some((_, fault)) = checks.iter().find(|(holds, _)| !holds) {
             return Err(format!("row {} of Story: {fault}", row.heading.number));
@@ -149,9 +155,11 @@ impl DrawnRow<'_> {
             .index
             .status_after_events(self.scene.events.end);
         let works = |id| {
-            self.cell(id)
-                .is_some_and(|it| it.line == Some(Line::Leader) && it.fill.is_none())
-                && !status.is_link_blocked(Node::Producer, id)
+            self.cell(id).is_some_and(|it| {
+                // The winner of an election may wait long for the news.
+                let acts = status.leaders.contains(id) || it.role == "leader";
+                acts && it.line == Some(Line::Leader) && it.fill.is_none()
+            }) && !status.is_link_blocked(Node::Producer, id)
                 && !status.is_link_blocked(Node::Consumer, id)
         };
 
@@ -176,6 +184,70 @@ impl DrawnRow<'_> {
             .iter()
             .any(|it| it.line == Some(Line::Leader))
             || elected.is_some_and(|it| it.line == Some(Line::InSync))
+    }
+
+    /// The row of an election draws the winner as the leader, if that is running.
+    fn draws_its_winner(&self) -> bool {
+        let changes = self.views.summary.index.partition_changes_in(self.events);
+        let last = changes.iter().rfind(|change| change.changes_leader());
+        let Some(election) = last.and_then(|change| change.election) else {
+            return true;
+        };
+
+        let winner = self.cluster.broker(election.winner);
+        winner.is_none_or(|it| it.process != Process::Running)
+            || self
+                .cell(election.winner)
+                .is_some_and(|it| it.line == Some(Line::Leader))
+    }
+
+    /// The row of an election has the loss of the earlier records that the winner takes over without.
+    fn has_its_loss(&self) -> bool {
+        let ViewInputs {
+            run,
+            verdict,
+            summary,
+            ..
+        } = self.views;
+        let election_in_row = |loss: EventId| {
+            let EventKind::BecameLeader { broker, epoch, .. } = run.events[loss.0 as usize].kind
+            else {
+                return None;
+            };
+            let mut changes = summary.index.partition_changes_in(self.events).iter();
+            changes
+                .find(|it| {
+                    it.election
+                        .is_some_and(|election| election.winner == broker)
+                        && it.after.leader_epoch == epoch
+                })
+                .map(|change| change.event)
+                // A leader that bounces takes over again in the same epoch.
+                .filter(|election| {
+                    let between = &run.events[election.0 as usize..loss.0 as usize];
+                    !between.iter().any(
+                        |it| matches!(it.kind, EventKind::BrokerStopped { broker: id, .. } if id == broker),
+                    )
+                })
+        };
+
+        let loses_sent = verdict.records.iter().any(|record| {
+            let election = summary
+                .losses
+                .event_of(record.record)
+                .and_then(election_in_row);
+            let promised = [record.acknowledged, record.visible]
+                .into_iter()
+                .flatten()
+                .map(|it| it.event)
+                .max();
+            promised
+                .zip(election)
+                .is_some_and(|(promised, election)| promised < election)
+        });
+        let mut unnamed = summary.losses.unnamed.iter();
+        let loses_initial = unnamed.any(|(loss, _)| election_in_row(*loss).is_some());
+        !(loses_sent || loses_initial) || self.row.heading.role == Role::Loss
     }
 
     /// The row in which the only leader crashes begins the outage of that millisecond.

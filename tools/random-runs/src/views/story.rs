@@ -2,12 +2,15 @@
 
 use std::collections::BTreeSet;
 
+use highwater_core::kafka::event::EventKind;
 use highwater_core::kafka::ids::Millis;
+use highwater_core::kafka::settings::{Acks, FetchMode};
+use highwater_core::sim::Run;
 use highwater_diagram::steps::Label;
 use highwater_diagram::story::{Role, Story, StoryRow};
 use highwater_i18n::impact::duration;
-use highwater_summary::ServiceOutage;
 use highwater_summary::answer::Data;
+use highwater_summary::{LONG_WAIT, NOTICEABLE, Service, ServiceOutage};
 
 use super::ViewInputs;
 use crate::Case;
@@ -76,30 +79,87 @@ pub fn check_story_completeness(case: &Case) -> Result<u64, String> {
         }
     }
 
+    check_resumed_writes(&views, &story)?;
     let outages = &views.summary.outages;
-    let writes = check_story_shows_outages(&story, "writes", &outages.writes)?;
-    let reads = check_story_shows_outages(&story, "reads", &outages.paused_reads)?;
+    let writes = check_story_shows_outages(&views.run, &story, "writes", &outages.writes)?;
+    let reads = check_story_shows_outages(&views.run, &story, "reads", &outages.paused_reads)?;
     let problems = all
         .iter()
         .filter(|label| is_loss(label) || label.ends_with(" duplicated"));
     Ok(writes + reads + problems.count() as u64)
 }
 
+/// Checks that neither the story nor the summary lets writes resume while a send would wait a second
+/// or more for a stalled member of the ISR.
+fn check_resumed_writes(views: &ViewInputs, story: &Story) -> Result<(), String> {
+    let settings = &views.run.scenario.settings;
+    if settings.acks != Acks::All || settings.fetch_mode == FetchMode::Manual {
+        return Ok(());
+    }
+
+    let ViewInputs { summary, .. } = views;
+    let stalls = summary.index.spans(|status| {
+        // A replaced leader may acknowledge the send instead.
+        let leader = status
+            .partition
+            .leader
+            .filter(|_| status.leaders.minus(&status.replaced) == status.leaders)?;
+        let is_stalled = |id| status.paused.contains(id) || status.cannot_reach_leader(id);
+        let followers = status.leader_isr.without(leader);
+        followers.iter().any(is_stalled).then_some(())
+    });
+
+    for outage in summary.outages.long_outages(Service::Writes) {
+        let Some(end) = outage.period.end else {
+            continue;
+        };
+        let later = end.plus(LONG_WAIT);
+        let would_wait = later <= views.run.end
+            && stalls
+                .iter()
+                .any(|it| it.start <= end && later < it.end_or_forever());
+
+        let words = format!("resume after {}", duration(outage.length()));
+        let mut labels = story.rows.iter().flat_map(|row| &row.producer.labels);
+        let resumes = labels.any(|label| label.text().replace('\u{a0}', " ").ends_with(&words))
+            || !summary
+                .outages
+                .writes
+                .iter()
+                .any(|it| it.period.contains(end));
+        if would_wait && resumes {
+            return Err(format!(
+                "writes resume at {end} ms, although a follower in the ISR is stalled"
+            ));
+        }
+    }
+    Ok(())
+}
+
 /// Checks the story's outages of `name` ("writes" or "reads") against the `outages` of 1 s or more,
 /// by first row, last row and duration. Returns the number of outages shown.
 fn check_story_shows_outages(
+    run: &Run,
     story: &Story,
     name: &str,
     outages: &[ServiceOutage],
 ) -> Result<u64, String> {
     let number_at = |at: Millis| story.rows.partition_point(|row| row.start.at <= at).max(1);
+    // An outage that a new leader ends can end in the row of its election, a moment earlier.
+    let last_rows = |end: Millis| {
+        let mut events = run.events.iter();
+        let has_takeover =
+            events.any(|it| it.at == end && matches!(it.kind, EventKind::BecameLeader { .. }));
+        let early = if has_takeover { NOTICEABLE } else { Millis(0) };
+        number_at(end.since(early))..=number_at(end)
+    };
     let long = outages
         .iter()
         .filter(|outage| outage.length() >= Millis(1_000));
     let expected = long.map(|ServiceOutage { period, .. }| {
         let end = period
             .end
-            .map(|end| (number_at(end), duration(end.since(period.start))));
+            .map(|end| (last_rows(end), duration(end.since(period.start))));
         (story.rows[number_at(period.start) - 1].start.at, end)
     });
     let expected: Vec<_> = expected.collect();
@@ -113,7 +173,9 @@ fn check_story_shows_outages(
                 continue;
             };
             let end = length.map(|length| (row.heading.number, length.to_owned()));
-            let continues = words.contains("resume") || words.contains("still");
+            let continues = ["resume", "still", "were"]
+                .iter()
+                .any(|it| words.contains(it));
             // "writes stay stopped" can be the first label of an outage that never ends, or a later
             // one.
             match shown.last_mut() {
@@ -128,7 +190,15 @@ fn check_story_shows_outages(
         }
     }
 
-    if shown == expected {
+    let mut pairs = shown.iter().zip(&expected);
+    let agrees = pairs.all(|(shown, expected)| {
+        shown.0 == expected.0
+            && match (&shown.1, &expected.1) {
+                (Some((row, length)), Some((rows, right))) => rows.contains(row) && length == right,
+                (shown, expected) => shown.is_none() && expected.is_none(),
+            }
+    });
+    if agrees && shown.len() == expected.len() {
         Ok(shown.len() as u64)
     } else {
         Err(format!(
