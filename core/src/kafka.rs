@@ -1,16 +1,16 @@
 //! Kafka's replication protocol as state machines, driven by [`cluster::Cluster::step`].
 //!
 //! A transition takes a message or a timer, updates one node, and writes its messages, timers and
-//! events to a [`sink::Sink`]. It does no I/O, so the [simulator](crate::sim) and the
+//! events to a `sink::Sink`. It does no I/O, so the [simulator](crate::sim) and the
 //! [checker](crate::check) run the same code.
 //!
 //! | Subject | Modules |
 //! |---|---|
-//! | Nodes | [`broker`], [`controller`], [`producer`], [`consumer`] |
-//! | A replica | [`leader`], [`follower`], [`log`], [`epoch_cache`], [`producer_state`] |
-//! | Elections | [`partition`], [`change_builder`] |
-//! | Configuration | [`settings`], [`release`], [`rules`] |
-//! | Outputs | [`message`], [`event`], [`cause`] |
+//! | Nodes | [`broker`], [`controller`], `producer`, `consumer` |
+//! | A replica | `leader`, `follower`, `log`, [`epoch_cache`], `producer_state` |
+//! | Elections | [`partition`], `change_builder` |
+//! | Configuration | [`settings`], [`release`], `rules` |
+//! | Outputs | `message`, [`event`], [`cause`] |
 //!
 //! # Terms and citations
 //!
@@ -46,45 +46,67 @@
 //! ```
 
 pub mod broker;
+#[doc(hidden)]
 pub mod call;
 pub mod cause;
+#[doc(hidden)]
 pub mod change_builder;
 pub mod cluster;
+#[doc(hidden)]
 pub mod consumer;
+#[doc(hidden)]
 pub mod context;
 pub mod controller;
+#[doc(hidden)]
 pub mod delayed_produce;
 pub mod epoch_cache;
+#[doc(hidden)]
 pub mod error;
 pub mod event;
 mod fetch;
 mod fetch_response;
 mod fetcher;
+#[doc(hidden)]
 pub mod follower;
 mod high_watermark;
 pub mod ids;
 mod isr;
+#[doc(hidden)]
 pub mod leader;
 mod lifecycle;
+#[doc(hidden)]
 pub mod log;
+#[doc(hidden)]
 pub mod map;
+#[doc(hidden)]
 pub mod message;
+#[doc(hidden)]
 pub mod metrics;
 mod offsets;
 pub mod partition;
+#[doc(hidden)]
 pub mod partition_change;
 mod produce;
+#[doc(hidden)]
 pub mod producer;
+#[doc(hidden)]
 pub mod producer_state;
 pub(crate) mod reachability;
+#[doc(hidden)]
 pub mod read_replica;
+#[doc(hidden)]
 pub mod reassignment;
+#[doc(hidden)]
 pub mod record;
 pub mod release;
-pub(crate) mod roles;
+#[doc(hidden)]
+pub mod roles;
+#[doc(hidden)]
 pub mod rules;
 pub mod settings;
+#[doc(hidden)]
 pub mod sink;
 mod storage;
+#[doc(hidden)]
 pub mod topic;
 pub mod truncation;

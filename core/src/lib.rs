@@ -60,7 +60,7 @@
 //! # Where to go next
 //!
 //! - [`scenario`]: parse, build and print scripts.
-//! - [`sim`]: inspect, explain and compare runs.
+//! - [`sim`]: inspect and explain runs.
 //! - [`check`]: search for violations and replay counterexamples.
 //! - [`operator`]: the tool output, logs and metrics that an operator would see.
 //! - [`clients`]: the producer defaults of common client libraries.
@@ -72,7 +72,8 @@
 //! # Stability
 //!
 //! The examples in this documentation keep working from one release to the next. All other public
-//! items exist for Highwater's own crates, and may change in any release.
+//! items exist for Highwater's own crates, and may change in any release. The documentation omits
+//! the modules that no example needs.
 
 #![warn(missing_docs)]
 

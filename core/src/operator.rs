@@ -21,15 +21,24 @@
 //! assert!(view.lines.iter().any(|line| line.message.contains("Fencing broker 1")));
 //! ```
 
+#[doc(hidden)]
 pub mod clock;
+#[doc(hidden)]
 pub mod describe;
+#[doc(hidden)]
 pub mod evidence;
+#[doc(hidden)]
 pub mod files;
+#[doc(hidden)]
 pub mod journal;
+#[doc(hidden)]
 pub mod line;
+#[doc(hidden)]
 pub mod metrics;
 mod section;
+#[doc(hidden)]
 pub mod segment;
+#[doc(hidden)]
 pub mod topic;
 
 pub use describe::{Described, describe};

@@ -31,13 +31,16 @@
 mod arguments;
 pub mod check;
 mod convert;
+#[doc(hidden)]
 pub mod error;
 mod expand;
 #[cfg(feature = "json")]
+#[doc(hidden)]
 pub mod file;
 mod form;
 mod informal;
 #[cfg(feature = "json")]
+#[doc(hidden)]
 pub mod json;
 #[cfg(feature = "json")]
 mod json_item;
@@ -47,25 +50,35 @@ mod leader_alias;
 mod lexer;
 mod lists;
 pub mod names;
+#[doc(hidden)]
 pub mod normalize;
+#[doc(hidden)]
 pub mod notices;
+#[doc(hidden)]
 pub mod parser;
 mod placement;
+#[doc(hidden)]
 pub mod printer;
 mod quorum;
 mod script;
 mod setup;
 mod shorthand;
 mod step_line;
+#[doc(hidden)]
 pub mod time;
+#[doc(hidden)]
 pub mod title;
 #[cfg(feature = "json")]
+#[doc(hidden)]
 pub mod trace;
 mod traffic;
+#[doc(hidden)]
 pub mod unmodelled;
 mod usage;
+#[doc(hidden)]
 pub mod value;
-mod verbs;
+#[doc(hidden)]
+pub mod verbs;
 mod words;
 
 pub use error::{Counted, Expected, ScriptError, SettingError};

@@ -9,8 +9,6 @@
 //! | Will a stop that outlasts the run end by itself? | [`Run::outlook`] |
 //! | What was the state at some instant? | [`Run::at`] |
 //! | Why did an event happen? | Its [`Cause`](crate::kafka::cause::Cause) |
-//! | Where do two runs differ? | [`compare`] |
-//! | Which combinations of settings are there to compare? | [`matrix`] |
 //!
 //! A run follows one order of events. To explore all orders, use the [checker](crate::check).
 //!
@@ -42,6 +40,7 @@ mod chain;
 mod client_links;
 mod client_steps;
 mod cluster_steps;
+#[doc(hidden)]
 pub mod compare;
 mod conditions;
 mod connections;
@@ -52,13 +51,16 @@ mod incidents;
 mod initial_records;
 mod isr_order;
 #[cfg(feature = "json")]
+#[doc(hidden)]
 pub mod json;
 mod judge;
+#[doc(hidden)]
 pub mod matrix;
 mod network;
 mod outlook;
 mod progress;
 #[cfg(feature = "json")]
+#[doc(hidden)]
 pub mod replay;
 mod run;
 mod settle;
@@ -68,6 +70,7 @@ mod steps;
 mod traffic;
 mod transaction_state;
 mod transactions;
+#[doc(hidden)]
 pub mod verdict;
 mod zookeeper;
 

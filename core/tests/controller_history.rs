@@ -86,7 +86,7 @@ fn key(written: usize, controller: &Controller) -> Key {
 impl Replay {
     fn start(recording: &Value) -> Option<Replay> {
         let version = Version::of_release(recording["kafka"].as_str()?)?;
-        let mut settings = Settings::default().with_version(version);
+        let mut settings = Settings::default().with_release(version.into());
         if settings.rules.controller == ControllerKind::ZooKeeper {
             return None;
         }

@@ -1,6 +1,6 @@
 //! The reference of the scenario language has valid examples, and lists every word and setting.
 
-use highwater_core::scenario::{check, from_json, names, parse, print};
+use highwater_core::scenario::{from_json, names, parse, print, verbs};
 use highwater_core::sim::EVENT_LIMIT;
 use test_harness::trial;
 
@@ -51,7 +51,7 @@ fn every_word_has_an_example_and_every_setting_is_named() {
                 .collect::<Vec<_>>()
         })
         .collect();
-    for word in check::action_words() {
+    for word in verbs::keywords() {
         let word = format!(" {word} ");
         assert!(
             said.iter().any(|line| line.contains(&word)),

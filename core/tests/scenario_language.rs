@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use highwater_core::scenario::normalize;
 use highwater_core::scenario::{
-    Scenario, check, from_json, names, parse, parse_with_lines, print, print_step, to_json,
+    Scenario, check, from_json, names, parse, parse_with_lines, print, print_step, to_json, verbs,
 };
 use proptest::collection::vec;
 use proptest::prelude::*;
@@ -125,7 +125,7 @@ fn generated_scenarios_say_every_word() {
         .iter()
         .map(|s| s.name)
         .filter(|n| *n != "replication.factor");
-    let actions = check::action_words();
+    let actions = verbs::keywords();
     for word in settings.chain(actions).chain(["title", "start", "broker"]) {
         assert!(seen.contains(word), "no generated scenario says {word}");
     }

@@ -208,12 +208,6 @@ impl Checker {
         self.level.is_empty() && self.next_level.is_empty() && !self.hit.history
     }
 
-    /// Returns the search bounds (such as the number of records) that kept at least one event from
-    /// being explored.
-    pub fn bounds_hit(&self) -> BoundsHit {
-        self.hit
-    }
-
     /// Returns the events that lead from the initial state to `state`.
     pub(super) fn path(&self, state: u32) -> Vec<Choice> {
         let mut path = Vec::new();

@@ -24,7 +24,7 @@ pub enum Input<'a> {
         /// The message.
         message: &'a Message,
         /// Whether the broker had sent a response that was then lost. Applies only to
-        /// [`Body::Disconnected`].
+        /// `Body::Disconnected`.
         response_lost: bool,
     },
     /// A timer is due.

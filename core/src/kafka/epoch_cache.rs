@@ -129,20 +129,6 @@ impl EpochCache {
             .find(|known| *known < below)
     }
 
-    /// The smallest epoch above `epoch`, or the first one when none is given
-    /// (`LeaderEpochFileCache.nextEpoch`).
-    pub fn next_epoch(&self, epoch: impl Into<Option<LeaderEpoch>>) -> Option<LeaderEpoch> {
-        let index = epoch.into().map_or(0, |epoch| self.after(epoch));
-        self.0.get(index).map(|&(next, _)| next)
-    }
-
-    /// The epoch that the record at `offset` belongs to, or `None` before the first entry
-    /// (`LeaderEpochFileCache.epochForOffset`).
-    pub fn epoch_for_offset(&self, offset: Offset) -> Option<LeaderEpoch> {
-        let index = self.0.partition_point(|&(_, start)| start <= offset);
-        self.0[..index].last().map(|&(epoch, _)| epoch)
-    }
-
     /// The index of the first entry above `epoch`.
     fn after(&self, epoch: LeaderEpoch) -> usize {
         self.0.partition_point(|&(known, _)| known <= epoch)

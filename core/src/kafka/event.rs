@@ -131,9 +131,6 @@ pub enum ChangeReason {
     /// The broker was unfenced.
     #[cfg_attr(feature = "json", serde(with = "crate::sim::json::shape::broker"))]
     Unfenced(BrokerId),
-    /// The broker was unregistered.
-    #[cfg_attr(feature = "json", serde(with = "crate::sim::json::shape::broker"))]
-    Unregistered(BrokerId),
     /// The leader proposed an ISR.
     #[cfg_attr(feature = "json", serde(with = "crate::sim::json::shape::broker"))]
     AlterPartition(BrokerId),

@@ -105,7 +105,7 @@ impl Broker {
     }
 
     /// Sends the leader a Fetch, OffsetsForLeaderEpoch or ListOffsets request, depending on the
-    /// follower's [`Phase`].
+    /// follower's `Phase`.
     pub fn ask_leader<S: Sink>(&mut self, context: &Context<'_>, sink: &mut S) {
         let id = self.id;
         let settings = context.settings;

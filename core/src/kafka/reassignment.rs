@@ -26,24 +26,8 @@ pub struct CompletedReassignment {
 /// Completes a reassignment if it is ready
 /// (`PartitionReassignmentReplicas.maybeCompleteReassignment`).
 ///
-/// The ISR must contain every added replica and at least one target replica. If the replication
-/// factor falls, it must contain every target replica.
-pub fn maybe_complete_reassignment(
-    replicas: &[BrokerId],
-    adding: &[BrokerId],
-    removing: &[BrokerId],
-    target_isr: &BrokerSet,
-) -> Option<CompletedReassignment> {
-    complete(
-        Completion::TargetsIfShrinking,
-        replicas,
-        adding,
-        removing,
-        target_isr,
-    )
-}
-
-/// Like [`maybe_complete_reassignment`], but the caller chooses which replicas must be in the ISR.
+/// The ISR must contain every added replica, at least one target replica, and those that `rule`
+/// asks for.
 pub(super) fn complete(
     rule: Completion,
     replicas: &[BrokerId],
@@ -95,7 +79,8 @@ mod tests {
         isr: &[u32],
     ) -> Option<(Vec<BrokerId>, BrokerSet)> {
         let isr = ids(isr).into_iter().collect();
-        maybe_complete_reassignment(&ids(replicas), &ids(adding), &ids(removing), &isr)
+        let rule = Completion::TargetsIfShrinking;
+        super::complete(rule, &ids(replicas), &ids(adding), &ids(removing), &isr)
             .map(|done| (done.replicas, done.isr))
     }
 

@@ -16,7 +16,7 @@ use crate::kafka::map::Map;
 
 /// Whether a new follower truncates to its HW, in the releases that do so.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum HwTruncation {
+pub enum HwTruncation {
     /// The broker has just become a follower.
     Due,
     /// The broker has been following since before the run began.
@@ -89,7 +89,7 @@ impl Broker {
             if partition.leader == Some(self.id) {
                 self.make_leader(context, partition, sink);
             } else {
-                self.become_follower(context, partition, truncation, sink);
+                self.make_follower(context, partition, truncation, sink);
             }
             self.metadata.min_insync_replicas = image.min_insync_replicas;
         }
@@ -230,15 +230,6 @@ impl Broker {
     /// Makes this broker a follower (`Partition.makeFollower`). Returns true if the leader epoch is
     /// newer, which restarts the fetcher.
     pub fn make_follower<S: Sink>(
-        &mut self,
-        context: &Context<'_>,
-        partition: &PartitionState,
-        sink: &mut S,
-    ) -> bool {
-        self.become_follower(context, partition, HwTruncation::Due, sink)
-    }
-
-    fn become_follower<S: Sink>(
         &mut self,
         context: &Context<'_>,
         partition: &PartitionState,

@@ -1,6 +1,5 @@
 //! Topic, broker, producer, consumer and link settings, with Kafka's names and defaults.
 
-use super::error::KafkaError;
 use super::ids::{BrokerId, Millis};
 use super::release::{Feature, Release};
 use super::rules::{ControllerKind, Rules, Version};
@@ -21,22 +20,6 @@ pub enum Acks {
     /// `all` (-1): acknowledged after the HW passes the batch.
     #[cfg_attr(feature = "json", serde(rename = "all"))]
     All,
-}
-
-impl Acks {
-    /// Parses a produce request's `acks` field (`ReplicaManager.isValidRequiredAcks`).
-    ///
-    /// # Errors
-    ///
-    /// INVALID_REQUIRED_ACKS unless the value is -1, 0 or 1. Kafka checks this first.
-    pub fn from_wire(acks: i64) -> Result<Acks, KafkaError> {
-        match acks {
-            -1 => Ok(Acks::All),
-            0 => Ok(Acks::None),
-            1 => Ok(Acks::Leader),
-            _ => Err(KafkaError::InvalidRequiredAcks),
-        }
-    }
 }
 
 /// A consumer's `isolation.level`.
@@ -269,11 +252,6 @@ impl Default for Settings {
 }
 
 impl Settings {
-    /// Switches to the rules of `version`, discarding any rule overrides.
-    pub fn with_version(self, version: Version) -> Settings {
-        self.with_release(version.into())
-    }
-
     /// Switches to the rules of `release`, discarding any rule overrides.
     pub fn with_release(self, release: Release) -> Settings {
         Settings {

@@ -36,16 +36,8 @@ pub fn describe(simulation: &Simulation, topic: &Topic) -> Described {
     Described::Lines(of_broker(simulation, newest, topic))
 }
 
-/// The output of `kafka-topics.sh --describe` from each available broker. The outputs differ while
-/// metadata is in transit or a broker is isolated.
-pub fn answers(simulation: &Simulation, topic: &Topic) -> Vec<(BrokerId, Vec<String>)> {
-    serving(simulation)
-        .map(|broker| (broker.id, of_broker(simulation, broker, topic)))
-        .collect()
-}
-
 /// The brokers that clients can talk to; one that is registering does not listen yet.
-fn serving(simulation: &Simulation) -> impl Iterator<Item = &Broker> {
+pub fn serving(simulation: &Simulation) -> impl Iterator<Item = &Broker> {
     let brokers = simulation.cluster.brokers.iter();
     brokers.filter(|broker| {
         broker.is_up()
@@ -62,7 +54,7 @@ fn reaches_controller(simulation: &Simulation, broker: BrokerId) -> bool {
 }
 
 /// The topic line and the partition line, according to this broker's metadata.
-fn of_broker(simulation: &Simulation, broker: &Broker, topic: &Topic) -> Vec<String> {
+pub fn of_broker(simulation: &Simulation, broker: &Broker, topic: &Topic) -> Vec<String> {
     let version = simulation.cluster.settings.release.version;
     let isr = simulation.isr_order.list(&broker.metadata.partition.isr);
     vec![

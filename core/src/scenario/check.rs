@@ -480,8 +480,3 @@ pub(super) fn newest_epoch(start: &Start) -> u32 {
 fn longest_log(start: &Start) -> u64 {
     start.replicas.iter().map(log_end).max().unwrap_or(0)
 }
-
-/// Lists the verbs of all actions, in the order of `docs/scenario-language.md`.
-pub fn action_words() -> impl Iterator<Item = &'static str> {
-    verbs::VERBS.iter().map(|verb| verb.word)
-}

@@ -22,7 +22,7 @@ use super::json_item::{Item, JsonError, Read, Segment, as_text, document, repeat
 use super::parser::{MAX_BYTES, MAX_ERRORS, with_records};
 use super::usage::Usage;
 use super::value::{Scenario, Start, Step, When};
-use super::verbs::{self, BROKER_LINE, START, VERBS, Verb};
+use super::verbs::{self, BROKER_LINE, START, Verb};
 use super::words::nearest;
 use super::{Script, names, normalize};
 use crate::clients::Client;
@@ -213,7 +213,7 @@ fn read_step(item: &Item<'_>, before: &[Step]) -> Read<Step> {
     let what = item.required_field("do")?;
     let word = what.text()?;
     let verb = verbs::find(&normalize::keyword(word)).ok_or_else(|| JsonError {
-        instead: nearest(word, VERBS.iter().map(|v| v.word)).map(str::to_owned),
+        instead: nearest(word, verbs::keywords()).map(str::to_owned),
         ..what.error(Expected::Action)
     })?;
     let form = arguments(verb, item, &["at", "after", "do"]).map_err(|error| JsonError {

@@ -10,7 +10,7 @@ use super::lexer::{Mark, Token};
 use super::placement::Placement;
 use super::usage::Usage;
 use super::value::{Action, When};
-use super::verbs::{self, RESTART, VERBS};
+use super::verbs::{self, RESTART};
 use super::words::{nearest, verb_for_tool};
 use super::{shorthand, time};
 use crate::kafka::ids::BrokerId;
@@ -149,7 +149,7 @@ fn read_when<'t, 'a>(
 
 fn unknown_action(token: &Token<'_>) -> ScriptError {
     let mut error = token.mark.error(token.text, Expected::Action);
-    let verbs = VERBS.iter().chain([&RESTART]).map(|v| v.word);
+    let verbs = verbs::keywords().chain([RESTART.word]);
     error.instead = verb_for_tool(token.text)
         .or_else(|| nearest(token.text, verbs))
         .map(str::to_owned);

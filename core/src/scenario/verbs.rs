@@ -74,7 +74,7 @@ macro_rules! verbs {
 }
 
 /// The keyword and parameters of every action that a script step can perform.
-pub(crate) static VERBS: &[Verb] = verbs! {
+static VERBS: &[Verb] = verbs! {
     "produce": optional("records", RECORDS), named("acks", Kind::Acks), named("to", Kind::Broker),
         named("timeout", Kind::Time(0)), named("id", Kind::Name), named("producer", Kind::Name),
         named("seq", Kind::Number(0, INT_MAX)), named("retry-of", Kind::Name), named("lose", LOSE),
@@ -167,6 +167,11 @@ pub(crate) static BROKER_LINE: Verb = Verb {
         named("clean", Kind::Flag),
     ],
 };
+
+/// The keywords of all actions, in the order of `docs/scenario-language.md`.
+pub fn keywords() -> impl Iterator<Item = &'static str> {
+    VERBS.iter().map(|verb| verb.word)
+}
 
 /// Looks up an action's syntax by its keyword, such as `kill`.
 pub(crate) fn find(word: &str) -> Option<&'static Verb> {

@@ -107,13 +107,8 @@ pub fn script_run_document(script: &Script, run: &Run) -> impl Serialize {
     }
 }
 
-/// Serializes the replay of a real cluster's recording, with the differences between that cluster
-/// and the model.
-pub fn recording_to_json(run: &Run, trace: &Trace, comparisons: &[StepComparison]) -> String {
-    text(&recording_document(run, trace, comparisons))
-}
-
-/// The object that [`recording_to_json`] serializes.
+/// The JSON object for the replay of a real cluster's recording, with the differences between that
+/// cluster and the model.
 pub fn recording_document<'a>(
     run: &'a Run,
     trace: &'a Trace,

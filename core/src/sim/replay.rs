@@ -1,7 +1,7 @@
 //! Replays a recording of a real cluster step by step, and compares the model's state with the
 //! recorded one.
 //!
-//! [`report`] lists every value, compared or not.
+//! [`report()`] lists every value, compared or not.
 
 mod compare;
 mod driver;

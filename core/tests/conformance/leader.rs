@@ -19,6 +19,7 @@ use highwater_core::kafka::message::{
 use highwater_core::kafka::metrics::IsrMetrics;
 use highwater_core::kafka::partition::PartitionState;
 use highwater_core::kafka::record::{Batch, Payload};
+use highwater_core::kafka::roles::HwTruncation;
 use highwater_core::kafka::settings::Settings;
 use highwater_core::kafka::sink::Timer;
 use serde_json::{Map, Value, json};
@@ -195,7 +196,7 @@ impl Runner {
             } else {
                 (
                     "new_leader_epoch",
-                    broker.make_follower(context, &state, sink),
+                    broker.make_follower(context, &state, HwTruncation::Due, sink),
                 )
             }
         });

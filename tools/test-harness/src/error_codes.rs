@@ -89,7 +89,7 @@ mod tests {
     fn an_error_of_a_later_release_is_found() {
         let mut run = sim::run(&scenario::parse("then elect preferred").unwrap());
         assert_eq!(check(&run), Ok(()));
-        run.scenario.settings = run.scenario.settings.with_version(Version::V2_3);
+        run.scenario.settings = run.scenario.settings.with_release(Version::V2_3.into());
         assert_eq!(
             check(&run).unwrap_err(),
             "Kafka 2.3 has no error ELECTION_NOT_NEEDED"

@@ -3,6 +3,8 @@
 
 use highwater_core::kafka::broker::{Broker, Role};
 use highwater_core::kafka::cluster::Cluster;
+use highwater_core::kafka::epoch_cache::EpochCache;
+use highwater_core::kafka::ids::{LeaderEpoch, Offset};
 use highwater_core::kafka::leader::Leader;
 use highwater_core::kafka::log::Log;
 use highwater_core::kafka::rules::LastKnownLeader;
@@ -91,7 +93,7 @@ fn check_log(log: &Log, up: bool, relaxed: bool) -> Option<String> {
     // decrease along the log, which is possible without epoch fencing: the cache then drops
     // entries, as Kafka's does.
     let mismatched = batches.iter().find(|batch| {
-        batch.base >= start && log.epochs().epoch_for_offset(batch.base) != Some(batch.epoch)
+        batch.base >= start && epoch_for_offset(log.epochs(), batch.base) != Some(batch.epoch)
     });
 
     first_false! {
@@ -121,4 +123,11 @@ fn check_leader(broker: &Broker, leader: &Leader) -> Option<String> {
         beyond.is_none() => "{beyond:?} waits for more than LEO {}", broker.leo();
         leader.epoch_start <= broker.leo() => "its epoch starts at {} beyond LEO {}", leader.epoch_start, broker.leo();
     }
+}
+
+/// The epoch of the record at `offset`, or `None` before the cache's first entry
+/// (`LeaderEpochFileCache.epochForOffset`).
+pub fn epoch_for_offset(cache: &EpochCache, offset: Offset) -> Option<LeaderEpoch> {
+    let entry = cache.entries().iter().rfind(|(_, start)| *start <= offset);
+    entry.map(|&(epoch, _)| epoch)
 }

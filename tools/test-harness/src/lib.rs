@@ -21,7 +21,7 @@ pub use faults::{Faults, must_hold};
 pub use ghosts::Ghosts;
 pub use guard::Guard;
 pub use intervals::Intervals;
-pub use invariant::broken_invariant;
+pub use invariant::{broken_invariant, epoch_for_offset};
 pub use observer::{Observer, Violation, observe};
 pub use predicate::violated;
 pub use shrink::shrink;

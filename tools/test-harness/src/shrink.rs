@@ -72,7 +72,7 @@ fn drop_settings(best: &mut Scenario, attempt: &mut impl FnMut(&Scenario, &mut S
         attempt(&renewed, best);
     }
 
-    let defaults = Settings::default().with_version(best.settings.release.version);
+    let defaults = Settings::default().with_release(best.settings.release.version.into());
     for (name, _) in names::entries(&best.settings.clone()) {
         let mut simpler = best.clone();
         let value = names::get(&defaults, name).unwrap_or_default();

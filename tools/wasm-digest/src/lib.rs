@@ -89,7 +89,8 @@ fn trace_output(text: &str) -> Result<String, Vec<ScriptError>> {
     let trace = trace::read(text)?;
     let run = run(&trace.scenario());
     let comparisons = replay::report(&trace).comparisons();
-    let recorded = json::recording_to_json(&run, &trace, &comparisons);
+    let document = json::recording_document(&run, &trace, &comparisons);
+    let recorded = serde_json::to_string(&document).expect("every map key is a string");
     Ok(format!("{recorded}\n{:?}\n{comparisons:?}", run.last()))
 }
 

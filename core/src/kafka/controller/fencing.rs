@@ -1,4 +1,4 @@
-//! Fencing, unfencing, controlled shutdown, unregistering (`kafka-rules.md` 5.3).
+//! Fencing, unfencing and controlled shutdown (`kafka-rules.md` 5.3).
 
 use super::{Controller, Exclusions, Step, because};
 use crate::kafka::cause::{Cause, Quantity, Rule};
@@ -218,27 +218,6 @@ impl Controller {
         self.act(context, sink, |controller, step| {
             controller.enter_controlled_shutdown(step, broker);
         });
-    }
-
-    /// Removes a broker from the ISR and deletes its registration (`handleBrokerUnregistered`). Like
-    /// a fenced broker, it may join or stay in the ELR, although Kafka's comment says otherwise.
-    pub fn unregister<S: Sink>(
-        &mut self,
-        context: &Context<'_>,
-        broker: BrokerId,
-        sink: &mut S,
-    ) -> Result<(), KafkaError> {
-        if !self.brokers.contains_key(&broker) {
-            return Err(KafkaError::BrokerIdNotRegistered);
-        }
-
-        self.act(context, sink, |controller, step| {
-            let why = because(ChangeReason::Unregistered(broker), Rule::Fence, None);
-            controller.remove_from_isr(step, broker, why);
-            controller.brokers.remove(&broker);
-            controller.advance_offset();
-        })
-        .ok_or(KafkaError::RequestTimedOut)
     }
 
     pub(super) fn remove_from_isr<S: Sink>(

@@ -50,7 +50,7 @@ impl Lab {
         let settings = Settings {
             min_insync_replicas,
             unclean_leader_election: unclean,
-            ..Settings::default().with_version(version)
+            ..Settings::default().with_release(version.into())
         };
         Lab {
             controller: Controller::new(&settings, None),

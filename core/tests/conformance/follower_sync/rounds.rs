@@ -6,6 +6,7 @@ use highwater_core::kafka::ids::{LeaderEpoch, MessageId, Offset};
 use highwater_core::kafka::message::{
     Body, DivergingEpoch, FetchResponse, ListOffsetsResponse, Node,
 };
+use highwater_core::kafka::roles::HwTruncation;
 use highwater_core::kafka::sink::Timer;
 
 use super::{FOLLOWER, LEADER, Runner, batches, partition};
@@ -214,7 +215,7 @@ impl Runner {
                 now: self.now,
             };
             self.follower
-                .make_follower(&context, &state, &mut self.outbox);
+                .make_follower(&context, &state, HwTruncation::Due, &mut self.outbox);
         }
         self.take_fetch(id, &response);
         Ok(())

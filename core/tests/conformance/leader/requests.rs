@@ -49,9 +49,13 @@ fn tell_fetch(response: &FetchResponse) -> Map<String, Value> {
 
 impl Runner {
     pub(super) fn append(&mut self, op: &Fields, told: Told<'_>) -> Result<(), String> {
-        let acks = match Acks::from_wire(op.signed("acks")?) {
-            Ok(acks) => acks,
-            Err(error) => {
+        let acks = match op.signed("acks")? {
+            -1 => Acks::All,
+            0 => Acks::None,
+            1 => Acks::Leader,
+            // The model's requests cannot hold another value.
+            _ => {
+                let error = KafkaError::InvalidRequiredAcks;
                 told.insert("result".into(), json!(error.name()));
                 return Ok(());
             }

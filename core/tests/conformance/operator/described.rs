@@ -2,7 +2,7 @@
 
 use std::fmt::Debug;
 
-use highwater_core::operator::describe::answers;
+use highwater_core::operator::describe::{of_broker, serving};
 use highwater_core::operator::{Described, Topic, describe};
 use highwater_core::sim::Simulation;
 
@@ -23,9 +23,8 @@ impl Said {
     pub fn now(simulation: &Simulation, topic: &Topic) -> Said {
         Said {
             described: Some(describe(simulation, topic)),
-            answers: answers(simulation, topic)
-                .into_iter()
-                .map(|(_, lines)| lines)
+            answers: serving(simulation)
+                .map(|broker| of_broker(simulation, broker, topic))
                 .collect(),
         }
     }

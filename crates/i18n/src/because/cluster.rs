@@ -187,7 +187,6 @@ impl Narrator<'_> {
                 say!(text, ReasonZooKeeperBack, broker)
             }
             ChangeReason::Unfenced(broker) => say!(text, ReasonUnfenced, broker),
-            ChangeReason::Unregistered(broker) => say!(text, ReasonUnregistered, broker),
             ChangeReason::AlterPartition(broker) => say!(text, ReasonAlterPartition, broker),
             ChangeReason::PreferredElection => say!(text, ReasonPreferred),
             ChangeReason::UncleanElection => say!(text, ReasonUnclean),

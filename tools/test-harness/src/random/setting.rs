@@ -19,7 +19,7 @@ pub(super) fn settings(random: &mut Random) -> Settings {
     let version = random
         .pick(&Version::ALL[oldest as usize..])
         .unwrap_or(Version::DEFAULT);
-    let mut settings = Settings::default().with_version(version);
+    let mut settings = Settings::default().with_release(version.into());
     topic(random, &mut settings);
     timeouts(random, &mut settings);
 

@@ -21,7 +21,6 @@ enum Input {
     Elect(u8, u32),
     MinIsr(u32),
     Unclean(bool),
-    Unregister(u32),
     Timers(u64),
     Controller(bool),
 }
@@ -52,7 +51,6 @@ fn input() -> impl Strategy<Value = Input> {
         1 => (0..3_u8, broker()).prop_map(|(k, b)| Input::Elect(k, b)),
         1 => small().prop_map(Input::MinIsr),
         1 => any::<bool>().prop_map(Input::Unclean),
-        1 => broker().prop_map(Input::Unregister),
         1 => number().prop_map(Input::Timers),
         1 => any::<bool>().prop_map(Input::Controller),
     ]
@@ -129,7 +127,6 @@ impl Lab {
                 Input::Elect(k, b) => c.elect(context, kind(*k, *b), sink),
                 Input::MinIsr(n) => set_config(c, ConfigChange::MinInsyncReplicas(*n), sink),
                 Input::Unclean(on) => set_config(c, ConfigChange::UncleanLeaderElection(*on), sink),
-                Input::Unregister(b) => c.unregister(context, BrokerId(*b), sink),
                 Input::BringBack(b) => c.unfence(BrokerId(*b)),
                 _ => Ok(()),
             };

@@ -195,27 +195,6 @@ fn a_broker_that_leads_nothing_may_stop_at_once() {
 }
 
 #[test]
-fn an_unregistered_isr_member_joins_the_elr() {
-    let mut lab = Lab::new();
-    lab.fence(THREE);
-    let result = lab.act(|c, context, s| c.unregister(context, TWO, s));
-    assert_eq!((result, lab.elr().as_str()), (Ok(()), "2"));
-    assert!(!lab.controller.partition.isr.contains(TWO));
-}
-
-#[test]
-fn an_unregistered_broker_stays_in_the_elr() {
-    let mut lab = Lab::new();
-    lab.fence(THREE);
-    lab.fence(TWO);
-    assert_eq!(lab.elr(), "2");
-    let result = lab.act(|c, context, s| c.unregister(context, TWO, s));
-    assert_eq!((result, lab.elr().as_str()), (Ok(()), "2"));
-    let again = lab.act(|c, context, s| c.unregister(context, TWO, s));
-    assert_eq!(again, Err(KafkaError::BrokerIdNotRegistered));
-}
-
-#[test]
 fn a_controller_that_is_down_does_nothing() {
     let mut lab = Lab::new();
     lab.controller.stop();

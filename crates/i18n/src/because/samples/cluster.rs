@@ -109,7 +109,6 @@ pub fn controller() -> Vec<EventKind> {
             clean: false,
         },
         ChangeReason::Unfenced(B2),
-        ChangeReason::Unregistered(B1),
         ChangeReason::AlterPartition(B1),
         ChangeReason::PreferredElection,
         ChangeReason::UncleanElection,

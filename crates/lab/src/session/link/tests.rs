@@ -308,7 +308,7 @@ fn facts(link: &str) -> String {
     let session = Session::from_link(link);
     let mut out = String::new();
     let scenario = session.scenario();
-    let of_version = Settings::default().with_version(scenario.settings.release.version);
+    let of_version = Settings::default().with_release(scenario.settings.release.version.into());
     for setting in names::ALL {
         let value = setting.get(&scenario.settings);
         let usual = match published::DEFAULTS
