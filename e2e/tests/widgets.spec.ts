@@ -166,7 +166,7 @@ test("notes on an old release are folded, and a truncated URL is explained", asy
 });
 
 test("invalid attributes are listed, and the rest works", async ({ page, site }) => {
-  const invalid = `scenario="state-z" show="ack,lag" contrls="acks" start="soon" question="why" theme="blue" height="tall"`;
+  const invalid = `acks="7" show="ack,lag" contrls="acks" start="soon" question="why" theme="blue" height="tall"`;
   await site.visit(site.lab(`${invalid} translate="no" width="640" itemprop="video" loading="lazy"`));
   await fits(page);
   const errors = widget(page).getByRole("alert").getByRole("listitem");
@@ -243,12 +243,20 @@ test("the view comes from the right link, even after a blog has mangled it @full
   }
 });
 
-test("an unknown recording and an invalid script are reported @full", async ({ page, site, watched }) => {
+test("a widget whose run is mistyped shows that error alone", async ({ page, watched }) => {
   watched.expected.push(/404/);
-  for (const [attribute, found] of [[`recording="nope"`, "nope"], [`script="0_kil_1"`, "kil"]] as const) {
-    await site.visit(site.lab(attribute));
-    await expect(widget(page).getByRole("alert")).toContainText(found);
+  for (const [query, found] of [["scenario=split-brian", "`split-brain`"], ["recording=nope", "`nope`"], ["senario=state-e", "`scenario`"]] as const) {
+    await open(page, `embed.html?${query}&theme=blue&v=1`);
+    const alert = page.getByRole("alert");
+    await expect(alert.getByRole("listitem")).toHaveCount(1);
+    await expect(alert).toContainText(found);
+    await expect(page.getByRole("main")).toHaveText((await alert.textContent()) ?? "");
   }
+});
+
+test("an invalid script is reported @full", async ({ page, site }) => {
+  await site.visit(site.lab(`script="0_kil_1"`));
+  await expect(widget(page).getByRole("alert")).toContainText("kil");
 });
 
 test("the example post says what its widgets show", async ({ page }) => {

@@ -35,7 +35,7 @@ use crate::components::running_cluster::RunningCluster;
 use crate::components::timelines::scroll;
 use crate::components::toggles::Toggles;
 use crate::components::verdict::Verdict;
-use crate::i18n::{Localized, use_language, use_text};
+use crate::i18n::{Localized, use_language, use_run_text, use_text};
 use crate::store::use_lab;
 use diagrams::Diagrams;
 use errors::Errors;
@@ -57,12 +57,17 @@ pub fn EmbedPage(
     let language = use_language();
 
     provide_context(widget.options.read_value().figure.parts);
-    language.name_brokers(&widget.options.read_value().figure.broker_names);
+    provide_context(Memo::new(move |_| {
+        let figure = &widget.options.read_value().figure;
+        widget.lab.with_content(|it| figure.record_offsets(it))
+    }));
     provide_scene_titles(widget);
     let is_table = widget.outcomes.read_value().is_some();
     let has_buttons = widget.options.read_value().figure.has_buttons();
+    let has_run = widget.has_run(language.text());
     let title = Memo::new(
         move |_| match widget.options.read_value().figure.heading.as_str() {
+            "" if !has_run => say!(language.text(), WidgetNoRun),
             "" => naming::name(language.text(), &widget.original.read_value()),
             heading => heading.to_owned(),
         },
@@ -107,9 +112,7 @@ pub fn EmbedPage(
         >
             <Localized>
                 <Errors widget />
-                // Hide the content if the recording failed to load, because the session then holds
-                // an unrelated default scenario.
-                {widget.load_error.read_value().is_none().then(content)}
+                {has_run.then(content)}
             </Localized>
         </main>
     }
@@ -178,7 +181,7 @@ fn Content(widget: Widget) -> impl IntoView {
         })}
         <RunWarnings only=WarningSeverity::Warning />
         {(figure.answer == AnswerLength::Full).then(|| view! { <Verdict /><Clamp><PreventedByLine /></Clamp> })}
-        {(figure.answer == AnswerLength::Short).then(|| view! { <FigureAnswer parts=figure.parts /> })}
+        {(figure.answer == AnswerLength::Short).then(|| view! { <FigureAnswer /> })}
         <Diagrams parts=figure.parts expanded=widget.expanded />
         {figure.parts.has(FigurePart::Player).then(|| view! { <Playback note on:click=reveal_story /> })}
         <Show when=move || widget.expanded.get() && !asking.get() && !lab.is_live.get()>
@@ -246,9 +249,11 @@ fn Settings() -> impl IntoView {
 #[component]
 fn Prediction(widget: Widget) -> impl IntoView {
     let text = use_text();
+    let run_text = use_run_text();
     move || {
         let prompt = widget.prompt.get()?;
-        let question = question::Question::about_run(prompt.asks, &widget.lab.run.get(), text);
+        let question =
+            question::Question::about_run(prompt.asks, &widget.lab.run.get(), &run_text.get());
         Some(view! {
             <Question
                 id="prediction"

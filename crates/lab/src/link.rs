@@ -252,12 +252,21 @@ impl LinkError {
             }
             "v" => "`1`".to_owned(),
             _ if self.expected == widget::TRAFFIC_STEP => say!(text, LinkTraffic),
-            "recording" | "scenario" if self.expected != Expected::Once => {
-                say!(text, LinkRecording)
-            }
+            _ if self.is_unknown_id() => say!(text, LinkRecording),
             _ => expected(text, &self.expected),
         };
         say!(text, LinkMistake, part, place = self.place, found, expected)
+    }
+
+    /// Whether the link names a scenario or a recording that does not exist.
+    pub fn is_unknown_id(&self) -> bool {
+        matches!(self.part.as_str(), "recording" | "scenario") && self.expected != Expected::Once
+    }
+
+    /// Whether the error is in a row or a column of a widget's table. Such an error is named after
+    /// its position, as in `rows[2] acks`.
+    pub fn is_in_table(&self) -> bool {
+        self.part.starts_with("rows[") || self.part.starts_with("columns[")
     }
 
     /// Whether the rejected parameter is `lesson` or `step`, which identify a lesson instead of a

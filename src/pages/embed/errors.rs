@@ -12,14 +12,20 @@ use crate::i18n::{use_language, use_text};
 pub fn Errors(widget: Widget) -> impl IntoView {
     let text = use_text();
     let language = use_language();
-    let mut errors = error_messages(text, &widget.options.read_value().mistakes);
-    widget
-        .lab
-        .peek(|session| errors.extend(session.errors().iter().map(|error| mistake(text, error))));
+    let mut errors = widget.missing_run_messages(text);
+    let title = if errors.is_empty() {
+        errors = error_messages(text, &widget.options.read_value().mistakes);
+        widget.lab.peek(|session| {
+            errors.extend(session.errors().iter().map(|error| mistake(text, error)));
+        });
+        say!(text, WidgetWrong)
+    } else {
+        say!(text, WidgetNoRun)
+    };
     let invalid = (!errors.is_empty()).then(|| {
         view! {
             <div class="widget-errors" role="alert">
-                <p>{say!(text, WidgetWrong)}</p>
+                <p>{title}</p>
                 <ul>{errors.into_iter().map(|error| view! { <li>{error}</li> }).collect_view()}</ul>
             </div>
         }

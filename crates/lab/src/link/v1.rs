@@ -30,7 +30,7 @@ const NAMES: &[&str] = &[
     "step",
 ];
 /// The parameters that choose the scenario.
-const CONTENT_PARAMETERS: &[&str] = &["scenario", "recording", "script"];
+pub(crate) const CONTENT_PARAMETERS: &[&str] = &["scenario", "recording", "script"];
 /// Precedes a toggle's name in the parameter that has its value before a flip, as in `was.acks=1`.
 const BEFORE_FLIP_PREFIX: &str = "was.";
 const BEFORE_FLIP_NAMES: &[&str] = &["was.acks", "was.min.isr", "was.unclean", "was.elr"];

@@ -12,18 +12,11 @@ use crate::link::LinkError;
 /// Returns a sentence for each error. If a row or a column has an error, a last sentence explains
 /// their syntax.
 pub fn error_messages(text: &Text, mistakes: &[LinkError]) -> Vec<String> {
-    // The error of a row or a column is named after its position, as in `rows[2] acks`.
-    let is_in_table = |error: &LinkError| {
-        ["rows[", "columns["]
-            .iter()
-            .any(|name| error.part.starts_with(name))
-    };
-
     let mut sentences: Vec<_> = mistakes
         .iter()
         .map(|error| error_message(text, error))
         .collect();
-    if mistakes.iter().any(is_in_table) {
+    if mistakes.iter().any(LinkError::is_in_table) {
         sentences.push(say!(text, TableSyntax));
     }
     sentences
@@ -63,7 +56,10 @@ fn error_message(text: &Text, error: &LinkError) -> String {
         }
         _ => {
             let found = format!("`{}`", error.found);
-            let expected = expected(text, &error.expected);
+            let expected = match &error.expected {
+                Expected::Name if error.is_unknown_id() => say!(text, LinkRecording),
+                other => expected(text, other),
+            };
             let message = say!(text, WidgetMistake, part = error.part, found, expected);
             with_suggestion(text, message, error.instead.as_deref())
         }
