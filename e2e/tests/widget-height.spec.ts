@@ -1,9 +1,29 @@
 // A widget fits on a screen and does not move the post around it.
+import type { Locator } from "@playwright/test";
 import { expect, fits, height, post, send, test, verdict, widget } from "../helpers/blog";
 import { shiftOfLateLoad } from "../helpers/shift";
 
 const LOSS = "?scenario=acknowledged-by-one&v=1";
 const COLUMN = { filler: 0, style: "body { max-width: 700px } main { padding-bottom: 200vh }" };
+
+/** The height of the tallest stretch of an element that has neither text nor a drawing. */
+function tallestBlank(element: Locator): Promise<number> {
+  return element.evaluate((root) => {
+    const leaves = [...root.querySelectorAll("*")].filter((part) => part.matches("svg") || (!part.firstElementChild && part.textContent));
+    const range = document.createRange();
+    const contentBox = (part: Element) => {
+      range.selectNodeContents(part);
+      return range.getBoundingClientRect();
+    };
+    const boxes = leaves.map(contentBox).sort((a, b) => a.top - b.top);
+    let [bottom, tallest] = [0, 0];
+    for (const box of boxes) {
+      tallest = Math.max(tallest, box.top - bottom);
+      bottom = Math.max(bottom, box.bottom);
+    }
+    return Math.max(tallest, root.getBoundingClientRect().bottom - bottom);
+  });
+}
 
 test("the default widget fits in 640 px, leaves scrolling to the page and can show all @phone", async ({ page, site }) => {
   await site.visit(site.lab("", LOSS), COLUMN);
@@ -158,3 +178,34 @@ for (const [column, reserved] of [[700, 420], [358, 610]]) {
     await expect(inside.getByText(/prevented by/i)).toBeVisible();
   });
 }
+
+// One figure of each kind, and the stories that have the most height to spare.
+for (const id of ["two-restarts", "kip-279", "logs-6-4-5", "four-toggles", "break-it", "five-states", "lost-ack"]) {
+  test(`${id} keeps its published height and fills it, on both sides of 660 px ${id === "two-restarts" ? "" : "@full"}`, async ({ page, site }) => {
+    await page.goto("gallery/en/");
+    const figure = page.locator(`#${id} highwater-lab`);
+    const [wide, narrow] = ((await figure.getAttribute("height")) ?? "").split(",").map(Number);
+    const snippet = (await figure.evaluate((element) => element.outerHTML)).replaceAll("../../", site.at("./"));
+
+    for (const column of [600, 640, 659, 660]) {
+      await site.visit(snippet, { filler: 0, style: `body { width: ${column}px; max-width: none }` });
+      await fits(page);
+      await expect(page.locator("highwater-lab")).toHaveJSProperty("offsetWidth", column);
+      expect(await height(page), `${column} px`).toBe(column < 660 ? narrow : wide);
+      await expect(widget(page).locator(".st-more, [data-cut]")).toHaveCount(0);
+      await expect.poll(() => tallestBlank(widget(page).getByRole("main")), `${column} px`).toBeLessThan(200);
+    }
+  });
+}
+
+test("a row that shares a story's spare height stays in place when it is opened", async ({ page, site }) => {
+  await site.visit(site.lab(`height="700,1400" controls="none" answer="off"`, "?scenario=two-restarts&v=1"), { filler: 0, style: "body { max-width: 640px }" });
+  await fits(page);
+  const row = widget(page).getByRole("rowheader").nth(2).getByRole("button");
+  const top = () => row.evaluate((element) => element.getBoundingClientRect().top);
+  await row.hover();
+  const place = await top();
+  await row.click();
+  await expect.poll(() => height(page)).toBeGreaterThan(1400);
+  expect(await top()).toBe(place);
+});

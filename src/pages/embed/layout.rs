@@ -70,6 +70,7 @@ pub fn root_classes(widget: Widget, root: NodeRef<Main>) -> Memo<String> {
     let options = widget.options.get_value();
     let parts = options.figure.parts;
     let height = options.height;
+    let has_phone_height = matches!(height, Height::Fitted([wide, narrow]) if narrow > wide);
     let has_tiles = options.figure.answer == AnswerLength::Full;
     // A table and a running cluster have layouts of their own.
     let is_replay = widget.outcomes.read_value().is_none() && !options.figure.has_buttons();
@@ -118,6 +119,7 @@ pub fn root_classes(widget: Widget, root: NodeRef<Main>) -> Memo<String> {
                 matches!(height, Height::Auto | Height::Unspecified),
             ),
             ("widget-fixed", matches!(height, Height::Fixed(_))),
+            ("widget-phone-height", has_phone_height),
             ("widget-all-toggles", has_all_toggles),
             ("widget-question", has_question),
             (

@@ -1,14 +1,16 @@
 //! Hides ("folds") the less important rows of a story until the rest fit an embedded widget that is
-//! not expanded.
+//! not expanded. On a narrow page, the rows share any height that is left.
 
 use std::sync::Arc;
 
 use highwater_diagram::story::Story;
+use highwater_lab::link::widget::NARROW_BREAKPOINT;
 use leptos::html::Div;
 use leptos::prelude::*;
 use web_sys::Element;
 
-use crate::browser::fit::{select_all, shrink_to_fit};
+use crate::browser::fit::{fit, select_all, spare_height};
+use crate::browser::root::matches_media;
 
 /// The minimum height in px of the line that replaces a group of folded rows.
 const FOLDED_ROWS_LINE_HEIGHT: i32 = 17;
@@ -22,6 +24,9 @@ pub struct FoldedRows {
     folded: Memo<Vec<bool>>,
     /// Whether the rows have given up their padding, which they do if none then has to be folded.
     pub is_tight: RwSignal<bool>,
+    /// The height in px that each row may add. Unlike a share that CSS computes, it stays when a
+    /// row is opened.
+    pub spare: RwSignal<u32>,
 }
 
 impl FoldedRows {
@@ -35,6 +40,7 @@ impl FoldedRows {
     ) -> FoldedRows {
         let count = RwSignal::new(0);
         let is_tight = RwSignal::new(false);
+        let spare = RwSignal::new(0);
         let is_first_step = StoredValue::new(true);
 
         let restore = move || {
@@ -45,12 +51,13 @@ impl FoldedRows {
                 return false;
             }
             count.set(0);
+            spare.set(0);
             is_tight.set(false);
             is_first_step.set_value(true);
             compact.get()
         };
 
-        shrink_to_fit(scroller, restore, move |element, excess| {
+        let shrink = move |element: &Element, excess: u32| {
             // Try without padding first. If that is not enough, restore the padding and fold rows.
             if is_first_step.get_value() {
                 is_first_step.set_value(false);
@@ -79,7 +86,12 @@ impl FoldedRows {
                 _ => folded + 1,
             });
             true
-        });
+        };
+        let grow = move |element: &Element| {
+            spare.set(spare_height_per_row(element));
+            spare.get_untracked() > 0
+        };
+        fit(scroller, restore, shrink, grow);
 
         let folded = Memo::new(move |_| {
             let story = story.get();
@@ -94,7 +106,11 @@ impl FoldedRows {
             }
             folded
         });
-        FoldedRows { folded, is_tight }
+        FoldedRows {
+            folded,
+            is_tight,
+            spare,
+        }
     }
 
     pub fn is_folded(self, index: usize) -> bool {
@@ -105,6 +121,16 @@ impl FoldedRows {
 /// Whether tight rows are worth trying. A failed attempt costs two layouts of the whole story.
 fn may_fit_without_padding(scroller: &Element, excess: i32) -> bool {
     excess <= scroller.scroll_height() / PADDING_SHARE_DIVISOR
+}
+
+/// A snippet has one height for all narrow pages, although less text wraps on the wider ones.
+fn spare_height_per_row(scroller: &Element) -> u32 {
+    if !matches_media(&format!("(width < {NARROW_BREAKPOINT}px)")) {
+        return 0;
+    }
+    let rows = select_all(scroller, ".st-row:not(.st-head, [hidden])").len();
+    let spare = scroller.parent_element().as_ref().map_or(0, spare_height);
+    spare / rows.max(1) as u32
 }
 
 /// The height of each scene's row, in px.
