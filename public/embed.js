@@ -64,11 +64,16 @@
         const root = this.attachShadow({ mode: "open" });
         root.append(document.createElement("slot"));
       }
+      this.holdHeight();
+      near.observe(this);
+    }
+
+    /** Gives the element the widget's height until the widget is ready. */
+    holdHeight() {
       const reserve = new CSSStyleSheet();
       // The element has its column's width only once `sheet` makes it a block.
       this.shadowRoot.adoptedStyleSheets = [sheet, reserve];
       reserve.replaceSync(`@media screen{:host{height:${this.reserved}px;overflow:auto}}`);
-      near.observe(this);
     }
 
     /** The height that the widget will have. It mirrors `collapsed_heights` in crates/lab. */
@@ -153,6 +158,8 @@
     /** Loads the widget now, or with load="touch" once the reader reaches its picture. */
     come() {
       near.unobserve(this);
+      // An element that was hidden, as in a closed tab, had no width to choose its height by.
+      if (!this.frame) this.holdHeight();
       if (this.getAttribute("load") !== "touch" || !this.querySelector("img")) return this.wake();
       for (const type of ["pointerover", "focusin"]) this.addEventListener(type, () => this.wake(true));
       // The tap that loads the widget must not follow the link around the picture.

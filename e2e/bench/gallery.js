@@ -5,9 +5,9 @@ import { report, withPage, withPost } from "./harness.js";
 function copySnippet() {
   return withPage({}, async (page) => {
     await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
-    await page.goto("gallery/en/");
+    await page.goto("gallery/en/#isr-shrinks-and-grows");
     await page.locator("html[data-app=ready]").waitFor();
-    await page.locator("#isr-shrinks-and-grows").getByRole("button", { name: "Copy embed" }).click();
+    await page.getByRole("button", { name: "Copy embed" }).click();
     await page.getByRole("button", { name: "Copied" }).waitFor();
     return page.evaluate(() => navigator.clipboard.readText());
   });

@@ -4,6 +4,7 @@ import { readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import type { Locator, Page } from "@playwright/test";
 import { expect, fits, post, test, widget } from "../helpers/blog";
+import { showFigure } from "../helpers/gallery";
 import { open, ready } from "../helpers/page";
 import { button, openBuilder, openShare, snippetOf } from "../helpers/share";
 import { layoutShift } from "../helpers/shift";
@@ -25,7 +26,7 @@ async function openGallery(page: Page, language = "en"): Promise<void> {
 }
 
 async function copyFigure(page: Page, id: string): Promise<string> {
-  const copy = page.locator(`#${id}`).getByRole("button").first();
+  const copy = (await showFigure(page, id)).getByRole("button").first();
   const label = (await copy.textContent()) ?? "";
   await copy.click();
   await expect(copy).not.toHaveText(label);
@@ -54,6 +55,7 @@ function spaceBelowText(element: Locator): Promise<number> {
 
 test("the widget files work below a sub-path of another site, in three languages", async ({ page, site, watched, baseURL }, info) => {
   await openGallery(page);
+  await showFigure(page, "min-isr");
   const [download] = await Promise.all([page.waitForEvent("download"), page.getByRole("link", { name: "Download the widget files" }).click()]);
   const folder = info.outputPath("static");
   execFileSync("unzip", ["-q", await download.path(), "-d", folder]);
@@ -148,7 +150,7 @@ for (const [kind, platform, words, tags] of [
 
 test("a walkthrough is copied from the gallery, and plays in a post @phone", async ({ page, site }) => {
   await openGallery(page);
-  await page.getByRole("link", { name: "Walkthroughs" }).click();
+  await page.getByRole("link", { name: "How followers copy the log" }).click();
   await expect(page.getByRole("heading", { name: "How followers copy the log" })).toBeInViewport();
   await expect(page.locator("highwater-lab[lesson][step]")).toHaveCount(6);
   const snippet = await copyFigure(page, "walk-min-isr");
@@ -179,18 +181,6 @@ for (const language of ["en", "ko", "zh"]) {
     for (const control of controls) await expect(control).toBeInViewport({ ratio: 0.99 });
   });
 }
-
-test("on a phone, the gallery starts with a figure and folds the hosting settings @mobile", async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 664 });
-  await openGallery(page);
-  expect((await page.locator("highwater-lab").first().boundingBox())?.y).toBeLessThan(664 / 2);
-  await expect(page.getByLabel("Public address")).toBeHidden();
-
-  await page.getByText("Platform and hosting").click();
-  await page.getByLabel("Public address").fill("lab.example");
-  await openGallery(page);
-  await expect(page.getByRole("alert"), "the reason for the disabled buttons").toBeVisible();
-});
 
 test("an embedded lesson step can be read without the wasm", async ({ page, site }) => {
   const dialog = await openBuilder(page, "lessons/en/the-fetch-is-the-ack/?step=1");

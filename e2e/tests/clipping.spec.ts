@@ -3,6 +3,7 @@ import { readdirSync } from "node:fs";
 import type { FrameLocator, Page } from "@playwright/test";
 import { expect, fits, height, test, widget } from "../helpers/blog";
 import { clippedText } from "../helpers/clipping";
+import { figureIds, showFigure } from "../helpers/gallery";
 import { box, button, clusters, LAB, scrollToPanel, story, timelines, title, verdict } from "../helpers/lab";
 import { coveredClusterText, labelFaults } from "../helpers/labels";
 import { fits as fitsWindow, open } from "../helpers/page";
@@ -146,15 +147,16 @@ for (const lang of LANGUAGES) {
   test(`the gallery's figures are whole, in ${lang} ${lang === "en" ? "" : "@full"}`, async ({ page }) => {
     test.slow();
     await open(page, `gallery/${lang}/`);
-    const figures = await page.locator("highwater-lab").all();
-    expect(figures.length).toBeGreaterThan(5);
-    for (const [index, figure] of figures.entries()) {
+    const ids = await figureIds(page);
+    expect(ids.length).toBeGreaterThan(5);
+    for (const [index, id] of ids.entries()) {
+      const figure = page.locator("highwater-lab").nth(index);
       // The default run takes the figures of the cluster, which have the least room to spare.
       if (!process.env.HIGHWATER_FULL && !(await figure.evaluate((lab) => lab.outerHTML.includes("cluster")))) continue;
-      await figure.scrollIntoViewIfNeeded();
+      await showFigure(page, id);
       await figure.hover();
       await fits(page, index);
-      await expectWhole(widget(page, index), `figure ${index + 1}`);
+      await expectWhole(widget(page, index), id);
       await expect(widget(page, index).locator("[data-cut]")).toHaveCount(0);
     }
   });

@@ -31,6 +31,7 @@ const PAGES: [name: string, path: string, prepare?: (page: Page) => Promise<unkn
   ["What if", "check/en/", (page) => page.getByRole("link", { name: "Watch the loss" }).first().waitFor(WORKER)],
   ["My cluster", "import/en/", importExample],
   ["the gallery", "gallery/en/"],
+  ["a figure of the gallery", "gallery/en/#acks-all-loses"],
   ["the evidence", "evidence/en/"],
 ];
 

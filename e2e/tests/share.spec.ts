@@ -3,6 +3,7 @@ import { readFile } from "node:fs/promises";
 import type { Locator, Page } from "@playwright/test";
 import { expectAccessible } from "../helpers/axe";
 import { expect, fits, post, test, verdict, widget } from "../helpers/blog";
+import { figureIds, showFigure } from "../helpers/gallery";
 import { fits as fitsWindow, open } from "../helpers/page";
 import { button, openBuilder, snippetOf } from "../helpers/share";
 import { shiftOfLateLoad } from "../helpers/shift";
@@ -111,12 +112,13 @@ test("each platform saves the picture that its snippet names, and a long URL is 
   await expect(snippet).toBeHidden();
 });
 
-test("a ready figure is four clicks from the front page, and its results open their stories @phone", async ({ page, site, context }) => {
+test("a ready figure is five clicks from the front page, and its results open their stories @phone", async ({ page, site, context }) => {
   await context.grantPermissions(["clipboard-read", "clipboard-write"]);
   await open(page);
   await page.getByRole("link", { name: /^Break a running cluster/ }).click();
   await button(page, "Share").click();
   await page.getByRole("link", { name: "Ready figures" }).click();
+  await page.getByRole("link", { name: "min.insync.replicas 2 or 1" }).click();
   const figure = page.getByRole("region", { name: "min.insync.replicas 2 or 1" });
   await button(figure, "Copy embed").click();
   await expect(button(figure, "Copied")).toBeVisible();
@@ -161,7 +163,7 @@ test("Share shows the kind that it marks, says when scenes are folded, and keeps
 
 test("another language translates a ready figure", async ({ page }) => {
   await page.route("**/embed.js", (route) => route.fulfill({ contentType: "text/javascript", body: "" }));
-  await open(page, "gallery/en/");
+  await open(page, "gallery/en/#min-isr");
   await button(page.getByRole("region", { name: "min.insync.replicas 2 or 1" }), "Change this figure").click();
   const dialog = page.getByRole("dialog");
   await more(dialog);
@@ -173,7 +175,7 @@ test("another language translates a ready figure", async ({ page }) => {
 
 test("a gallery table is right for five replicas, and keeps the new row", async ({ page }) => {
   await page.route("**/embed.js", (route) => route.fulfill({ contentType: "text/javascript", body: "" }));
-  await open(page, "gallery/en/");
+  await open(page, "gallery/en/#min-isr");
   const change = button(page.getByRole("region", { name: "min.insync.replicas 2 or 1" }), "Change this figure");
   const dialog = page.getByRole("dialog");
   await change.click();
@@ -187,9 +189,8 @@ test("a gallery table is right for five replicas, and keeps the new row", async 
 });
 
 test("the gallery's states A to E end as their caption says", async ({ page }) => {
-  await page.goto("gallery/en/");
+  await page.goto("gallery/en/#five-states");
   const figure = page.getByRole("region", { name: "States A–E" });
-  await figure.scrollIntoViewIfNeeded();
   await expect(figure.frameLocator("iframe").getByRole("row", { name: /^[A-E]\d?\./ })).toContainText([
     /\{L, F1, F2\}.*acknowledged/,
     /→ \{L, F1\}.*acknowledged/,
@@ -236,30 +237,17 @@ test("More leaves parts out of a figure, and makes a grid of a table @phone", as
 
 test("the gallery says that its buttons ignore a figure's toggles", async ({ page }) => {
   await open(page, "gallery/en/");
-  const note = (name: RegExp) => page.getByRole("region", { name }).getByText("use the original settings");
-  await expect(note(/can acks=all lose/)).toHaveCount(1);
-  await expect(note(/Truncating to the HW|States A–E/)).toHaveCount(0);
+  for (const [id, count] of [["acks-all-loses", 1], ["truncating-to-the-hw", 0], ["five-states", 0]] as const) {
+    await expect((await showFigure(page, id)).getByText("use the original settings")).toHaveCount(count);
+  }
 });
 
 test("the truncation figure names each log in each scene on a phone @mobile", async ({ page }) => {
-  await page.goto("gallery/en/");
+  await page.goto("gallery/en/#truncating-to-the-hw");
   const figure = page.getByRole("region", { name: /Truncating to the HW/ });
-  await figure.scrollIntoViewIfNeeded();
   const loss = figure.frameLocator("iframe").getByRole("row", { name: /elected leader without m2/ });
   await expect(loss.locator('[data-name="Broker 3"]')).toBeVisible();
   await expect(loss.getByText("down", { exact: true })).toHaveCount(2);
-});
-
-test("the gallery lists its figures by subject, in the order of the page", async ({ page }) => {
-  await page.route("**/embed.js", (route) => route.fulfill({ contentType: "text/javascript", body: "" }));
-  await open(page, "gallery/en/");
-  const contents = page.getByRole("navigation", { name: "Contents" });
-  await expect(contents.getByRole("list")).toHaveCount(6);
-  await expect(contents.getByRole("list", { name: "Truncation and leader epochs" })).toContainText(/KIP-101.*KIP-279/);
-
-  const linked = await contents.getByRole("link").evaluateAll((links) => links.map((link) => link.getAttribute("href")));
-  const shown = await page.locator(".gallery-figures > section").evaluateAll((sections) => sections.map(({ id }) => `#${id}`));
-  expect(linked).toEqual(shown);
 });
 
 test("the gallery's three logs end at 6, 4 and 5", async ({ request }) => {
@@ -271,18 +259,17 @@ for (const language of ["en", "ko", "zh"]) {
   test(`every figure of gallery/${language}/ is valid and has about its reserved height @phone @full`, async ({ page }) => {
     test.slow();
     await open(page, `gallery/${language}/`);
-    const figures = await page.locator("highwater-lab").all();
-    expect(figures.length).toBeGreaterThanOrEqual(8);
-    for (const [nth, figure] of figures.entries()) {
-      const reserved = await figure.evaluate((element) => element.clientHeight);
-      await figure.scrollIntoViewIfNeeded();
+    const ids = await figureIds(page);
+    expect(ids.length).toBeGreaterThanOrEqual(8);
+    for (const [nth, id] of ids.entries()) {
+      const figure = (await showFigure(page, id)).locator("highwater-lab");
+      const reserved = await figure.evaluate((element) => Number(Reflect.get(element, "reserved")));
       await fits(page, nth);
       await expect(widget(page, nth).getByRole("alert")).toHaveCount(0);
       // A story of eight scenes would fill two phone screens, so it folds those that are not causes.
-      const mayFold = await figure.evaluate((element) => element.closest("section")?.id === "acks-all-loses");
-      if (!mayFold) await expect(widget(page, nth).locator(".st-more")).toHaveCount(0);
+      if (id !== "acks-all-loses") await expect(widget(page, nth).locator(".st-more")).toHaveCount(0);
       expect(await figure.evaluate((element) => element.clientHeight)).toBeLessThan(reserved + 30);
+      await expectAccessible(page);
     }
-    await expectAccessible(page);
   });
 }

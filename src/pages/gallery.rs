@@ -1,5 +1,5 @@
-//! The interactive parts of the gallery page: the destination form and the buttons under each
-//! figure.
+//! The interactive parts of the gallery page: the destination form and each figure's
+//! buttons.
 
 use highwater_i18n::say;
 use highwater_lab::link::widget;
@@ -80,7 +80,7 @@ pub fn DestinationForm() -> impl IntoView {
     }
 }
 
-/// The buttons under a gallery figure, which copy its snippet, save its picture or open it in the
+/// The buttons of a gallery figure, which copy its snippet, save its picture or open it in the
 /// Share dialog.
 #[component]
 pub fn FigureButtons(item: GalleryItem) -> impl IntoView {

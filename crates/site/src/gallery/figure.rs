@@ -28,7 +28,7 @@ struct FigureFile {
     walkthrough: Vec<WalkthroughEntry>,
 }
 
-/// The groups of the gallery's list, in the page's order.
+/// The groups of the gallery's grid, in the page's order.
 #[derive(Clone, Copy, Deserialize, PartialEq, Eq, PartialOrd, Ord)]
 #[serde(rename_all = "lowercase")]
 pub enum Subject {
