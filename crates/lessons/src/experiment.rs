@@ -1,5 +1,7 @@
 //! The running cluster of a lesson's experiment, and when that ends.
 
+use std::ops::RangeInclusive;
+
 use highwater_core::kafka::ids::Millis;
 use highwater_core::kafka::message::Node;
 use highwater_core::scenario::Action;
@@ -10,7 +12,7 @@ use highwater_lab::session::{Command, Session};
 use highwater_lab::toggle::Toggle;
 use serde::{Deserialize, Serialize};
 
-use crate::query::{Condition, Quantity, RunValue};
+use crate::query::{Condition, Mismatch, Quantity, RunValue};
 
 /// Playback goes on for this long after a task's last goal, or after the election or ISR change that
 /// its clicks lead to.
@@ -51,6 +53,8 @@ pub struct Setup {
     /// The conditions that the reader's run must meet, in order. Without any, the task ends after as
     /// many clicks as the solution has.
     pub goals: Vec<Condition>,
+    /// For each goal, the number of the solution's clicks that lead to it.
+    pub clicks_needed: Vec<usize>,
     pub buttons: Buttons,
     pub toggles: Vec<Toggle>,
     /// The charts, and the details of the brokers' cards.
@@ -84,10 +88,10 @@ impl Setup {
         let now = session.playhead();
         while now.at >= *first_click
             && let Some(goal) = self.goals.get(progress.goals_met)
-            && goal.holds(result, now) == Ok(true)
+            && let Some(at) = met_by_playhead(goal, session, progress.met_at.max(*first_click))
         {
             progress.goals_met += 1;
-            progress.met_at = now.at;
+            progress.met_at = at;
         }
 
         // A flip shows its effect at once.
@@ -104,6 +108,44 @@ impl Setup {
             Some(_) => Stage::Clicking,
         };
         progress
+    }
+
+    /// The number of clicks that `session` has added to the script.
+    pub fn clicks(&self, session: &Session) -> usize {
+        let steps = session.scenario().steps.len();
+        steps.saturating_sub(self.opening_steps)
+    }
+
+    /// Whether the reader should start over: the run will miss a goal, although it has as many
+    /// clicks as the solution needs for that goal, or has no traffic left. This reads the rest of
+    /// the run, which is too slow for every frame.
+    pub fn is_off_path(&self, progress: TaskProgress, session: &Session) -> bool {
+        let missed = self.first_missed_goal(progress.goals_met, session);
+        let Some(goal) = self.goals.get(missed) else {
+            return false;
+        };
+        // A flip reruns the clicks, so it is never too late for one.
+        if asked_setting(goal).is_some() {
+            return false;
+        }
+        self.clicks(session) >= self.clicks_needed[missed] || !session.is_sending()
+    }
+
+    /// The index of the first goal from `next` on that the run will miss without another click or
+    /// flip. It is the number of goals if there is none.
+    pub fn first_missed_goal(&self, next: usize, session: &Session) -> usize {
+        let Some(&first_click) = session.result().times.get(self.opening_steps) else {
+            return next;
+        };
+
+        let mut from = first_click.max(session.playhead().at);
+        for (index, goal) in self.goals.iter().enumerate().skip(next) {
+            match first_met(goal, session, from..=session.live_end()) {
+                Ok(at) => from = at,
+                Err(_) => return index,
+            }
+        }
+        self.goals.len()
     }
 
     fn stage_by_clicks(&self, stage: Stage, session: &Session) -> Stage {
@@ -151,6 +193,36 @@ pub fn asked_setting(goal: &Condition) -> Option<&str> {
         Quantity::Run(RunValue::Setting(name)) => Some(name),
         _ => None,
     }
+}
+
+/// When `goal` was met, if it was by the playhead. Playback passes every moment, but a jump may have
+/// passed over the goal at any time since `from`.
+fn met_by_playhead(goal: &Condition, session: &Session, from: Millis) -> Option<Millis> {
+    let now = session.playhead();
+    if !session.playing()
+        && let Ok(at) = first_met(goal, session, from..=now.at)
+    {
+        return Some(at);
+    }
+    (goal.holds(session.result(), now) == Ok(true)).then_some(now.at)
+}
+
+/// The first of the times in `period`, a second apart, at which `goal` holds.
+pub fn first_met(
+    goal: &Condition,
+    session: &Session,
+    period: RangeInclusive<Millis>,
+) -> Result<Millis, Mismatch> {
+    for at in (period.start().0..=period.end().0)
+        .step_by(1_000)
+        .map(Millis)
+    {
+        if goal.holds(session.result(), session.instant_after_events_at(at))? {
+            return Ok(at);
+        }
+    }
+    let expected = "a goal that the solution meets after those before it";
+    Err(Mismatch::new(String::from(goal.clone()), expected))
 }
 
 /// The time by which the last step on a broker has shown its effect.

@@ -14,7 +14,7 @@ use super::numbers::Allowed;
 use super::prose::Facts;
 use super::spec::{self, Expression};
 use super::step::parse_figure_parts;
-use crate::experiment::{Setup, asked_setting};
+use crate::experiment::{Setup, asked_setting, first_met};
 use crate::query::{Condition, Mismatch};
 
 /// The name of the solution's run in claims. `solution acks=1` is that run after a flip.
@@ -53,6 +53,7 @@ pub fn resolve(
         solved_steps: 0,
         opening_steps: script.scenario().steps.len(),
         goals: Vec::new(),
+        clicks_needed: Vec::new(),
         buttons: Buttons::of(&buttons),
         toggles,
         parts: Parts::ALL
@@ -67,12 +68,15 @@ pub fn resolve(
     let mut session = setup.session();
     // A solution may begin before the instant at which the experiment opens.
     session.apply(Command::First);
+    let mut clicked = Vec::new();
     for step in spec.solution.get_ref() {
         source.take(step, click(&setup, &mut session, step.get_ref()))?;
+        clicked.push(session.clone());
     }
     setup.solved_script = session.text().to_string();
     setup.solved_steps = session.scenario().steps.len();
     setup.goals = check_goals(&spec.goals, &setup, source)?;
+    setup.clicks_needed = clicks_needed(&setup, &clicked);
 
     let runs = solved_runs(&session, &setup.toggles);
     let facts = Facts {
@@ -98,21 +102,24 @@ fn check_goals(goals: &[spec::Goal], setup: &Setup, source: &mut Source) -> Opti
             session.apply(Command::SetSetting { name, value });
         }
 
-        from = source.take(check, first_met(&goal, &session, from))?;
+        from = source.take(check, first_met(&goal, &session, from..=session.live_end()))?;
         conditions.push(goal);
     }
     Some(conditions)
 }
 
-/// The first of the times from `from` on, a second apart, at which `goal` holds.
-fn first_met(goal: &Condition, session: &Session, from: Millis) -> Result<Millis, Mismatch> {
-    for at in (from.0..=session.live_end().0).step_by(1_000).map(Millis) {
-        if goal.holds(session.result(), session.instant_after_events_at(at))? {
-            return Ok(at);
-        }
+/// For each goal, the fewest of the solution's clicks that lead to it. `clicked` has the session
+/// after each click. A flip, and any goal after one, needs them all.
+fn clicks_needed(setup: &Setup, clicked: &[Session]) -> Vec<usize> {
+    let mut needed = Vec::new();
+    for session in clicked {
+        let mut rewound = session.clone();
+        rewound.apply(Command::First);
+        let reached = setup.first_missed_goal(0, &rewound);
+        needed.resize(reached.max(needed.len()), setup.clicks(session));
     }
-    let expected = "a goal that the solution meets after those before it";
-    Err(Mismatch::new(String::from(goal.clone()), expected))
+    needed.resize(setup.goals.len(), clicked.len());
+    needed
 }
 
 /// Parses names that are separated by spaces or, as in a widget's attribute, by commas.

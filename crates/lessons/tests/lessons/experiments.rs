@@ -95,6 +95,29 @@ impl<'a> Reader<'a> {
         }
     }
 
+    fn is_off_path(&self) -> bool {
+        self.setup.is_off_path(self.progress, &self.session)
+    }
+
+    /// Makes the clicks and flips in `steps` three seconds apart. `wait` lets 20 s pass.
+    fn follow(&mut self, steps: &str) {
+        for step in steps.split("; ") {
+            (0..3).for_each(|_| self.wait_a_second());
+            match step {
+                "wait" => (0..20).for_each(|_| self.wait_a_second()),
+                _ if step.contains('=') => self.flip(step),
+                _ => self.click(step),
+            }
+        }
+    }
+
+    /// Plays until the task is done or the run is over.
+    fn play_to_end(&mut self) {
+        while self.session.is_live() && self.progress.stage != Stage::Done {
+            self.wait_a_second();
+        }
+    }
+
     fn screen(&self) -> String {
         let text = Text::english();
         let present = Present::new(&text, self.session.result(), self.session.playhead());
@@ -161,6 +184,8 @@ fn each_task_shows_its_result_in_about_a_minute_at_any_pace() {
                 }
             }
             assert_no_warning(&reader.session);
+            let is_on_path = reader.progress.stage == Stage::Done || !reader.is_off_path();
+            assert!(is_on_path, "{slug} {pace:?}: {step}");
         }
     }
 }
@@ -231,32 +256,84 @@ fn without_goals(slug: &str) -> Setup {
     }
 }
 
+/// Runs that do not show what their experiment's result says.
+const DETOURS: &str = "
+first-ten-minutes | kill 3
+first-ten-minutes | kill 1; kill 2; kill 3
+hw-is-the-lowest-leo | pause-fetch 2; pause-fetch 3
+acks-on-one-script | pause-fetch 2; kill 1; wait; acks=0
+acks-on-one-script | pause-fetch 3; kill 1
+acks-on-one-script | pause-fetch 3; kill 1; wait; acks=all
+acks-on-one-script | acks=all; pause-fetch 2; kill 1
+min-isr-is-a-threshold | stop 3; start 3; wait; min.isr=1
+min-isr-is-a-threshold | stop 3; stop 2; stop 1; wait; min.isr=1
+min-isr-is-a-threshold | min.isr=1; stop 3; stop 2
+unclean-election | stop 1; stop 2
+unclean-election | stop 2; stop 3; kill 1; start 2; wait; start 3; wait; unclean=false
+unclean-election | stop 2; stop 3; kill 1; start 1
+in-sync-by-time | pause-fetch 3; resume-fetch 3
+in-sync-by-time | pause-fetch 3; pause-fetch 2
+how-long-is-a-failover | kill 1
+how-long-is-a-failover | stop 3; kill 1
+how-long-is-a-failover | stop 1; stop 2
+how-long-is-a-failover | kill 1; wait; stop 2
+how-long-is-a-failover | kill 2; stop 1
+how-long-is-a-failover | stop 1; stop 2; stop 3
+how-long-is-a-failover | stop 1; stop 3; stop 2; wait; start 2
+how-long-is-a-failover | stop 2; stop 3; stop 1; wait; start 1
+eligible-leader-replicas | stop 1; stop 2; stop 3; start 2; start 3; wait; elr=off
+eligible-leader-replicas | elr=off; stop 2; stop 3
+eligible-leader-replicas | stop 2; stop 3; kill 1; start 2; start 3; start 1; wait; elr=off
+";
+
 #[test]
-fn a_run_of_another_kind_does_not_open_the_result() {
-    for (slug, steps) in [
-        ("first-ten-minutes", "kill 3"),
-        ("acks-on-one-script", "pause-fetch 2; kill 1; acks=0"),
-        ("acks-on-one-script", "pause-fetch 3; kill 1; acks=all"),
-        ("min-isr-is-a-threshold", "stop 3; start 3; min.isr=1"),
-        ("how-long-is-a-failover", "stop 3; kill 1"),
-        ("how-long-is-a-failover", "stop 1; stop 2"),
-        ("how-long-is-a-failover", "kill 1; stop 2"),
-        ("in-sync-by-time", "pause-fetch 3; resume-fetch 3"),
-    ] {
+fn a_run_of_another_kind_is_sent_to_reset_at_once_and_never_opens_the_result() {
+    for (slug, steps) in DETOURS.lines().filter_map(|line| line.split_once(" | ")) {
         let setup = setup_of(slug);
         let mut reader = Reader::new(setup, setup.session());
-        for step in steps.split("; ") {
-            if step.contains('=') {
-                (0..20).for_each(|_| reader.wait_a_second());
-                reader.flip(step);
-            } else {
-                (0..3).for_each(|_| reader.wait_a_second());
-                reader.click(step);
-            }
-        }
-        (0..25).for_each(|_| reader.wait_a_second());
+        reader.follow(steps);
+
+        // A flip to the wrong value only takes another flip.
+        let needs_reset = !steps.ends_with("acks=0");
+        assert_eq!(reader.is_off_path(), needs_reset, "{slug}: {steps}");
+        reader.play_to_end();
         assert_ne!(reader.progress.stage, Stage::Done, "{slug}: {steps}");
     }
+}
+
+#[test]
+fn a_reader_who_clicks_too_little_is_sent_to_reset_when_the_traffic_ends() {
+    let setup = setup_of("acks-on-one-script");
+    for steps in ["wait", "kill 1"] {
+        let mut reader = Reader::new(setup, setup.session());
+        reader.follow(steps);
+        assert!(!reader.is_off_path(), "{steps}");
+        reader.play_to_end();
+        assert!(reader.is_off_path(), "{steps}");
+    }
+}
+
+#[test]
+fn skipping_to_the_end_of_a_solution_meets_the_goals_on_the_way() {
+    for (slug, _) in ENDINGS {
+        let setup = setup_of(slug);
+        let mut reader = Reader::new(setup, setup.solved_session());
+        reader.apply(Command::Last);
+        assert_ne!(reader.progress.stage, Stage::Clicking, "{slug}");
+        assert!(!reader.is_off_path(), "{slug}");
+    }
+}
+
+#[test]
+fn a_further_click_can_return_to_the_task() {
+    let setup = setup_of("first-ten-minutes");
+    let mut reader = Reader::new(setup, setup.session());
+    for (steps, is_off_path) in [("kill 3", true), ("wait; start 3; wait; kill 1", false)] {
+        reader.follow(steps);
+        assert_eq!(reader.is_off_path(), is_off_path, "{steps}");
+    }
+    reader.play_to_end();
+    assert_eq!(reader.progress.stage, Stage::Done);
 }
 
 #[test]
@@ -339,6 +416,8 @@ fn each_experiment_has_a_tested_task_and_a_solution_that_plays() {
             assert!(solved.is_live() && !solved.playing());
             assert!(solved.playhead().at < solved.result().times[1]);
             assert_no_warning(&solved);
+            let start = TaskProgress::default();
+            assert!(!experiment.setup.is_off_path(start, &solved));
         }
     }
 }

@@ -20,11 +20,14 @@ pub struct Task {
     pub setup: StoredValue<Setup>,
     /// The stage of the present attempt.
     pub stage: Memo<Stage>,
-    /// Whether this attempt or an earlier one has met every goal.
+    /// Whether this attempt has met every goal. Until it begins, an earlier visit's attempt counts.
     pub is_done: Memo<bool>,
     /// The label of each goal.
     goals: StoredValue<Vec<String>>,
     progress: RwSignal<TaskProgress>,
+    /// Whether the task was done on an earlier visit, and no new attempt has begun.
+    is_restored: RwSignal<bool>,
+    is_off_path: RwSignal<bool>,
 }
 
 impl Task {
@@ -34,14 +37,14 @@ impl Task {
         let progress = RwSignal::new(TaskProgress::default());
         let stage = Memo::new(move |_| progress.get().stage);
 
-        let slug = StoredValue::new(slug);
+        let was_done = untrack(|| saved.with(|saved| saved.is_experiment_done(&slug)));
+        let is_restored = RwSignal::new(was_done);
+        let is_done = Memo::new(move |_| is_restored.get() || stage.get() == Stage::Done);
         Effect::new(move || {
             if stage.get() == Stage::Done {
-                saved.update(|saved| saved.finish_experiment(&slug.read_value()));
+                saved.update(|saved| saved.finish_experiment(&slug));
             }
         });
-        let is_done =
-            Memo::new(move |_| saved.with(|saved| saved.is_experiment_done(&slug.read_value())));
 
         Task {
             setup: StoredValue::new(setup),
@@ -49,6 +52,8 @@ impl Task {
             is_done,
             goals: StoredValue::new(goals),
             progress,
+            is_restored,
+            is_off_path: RwSignal::new(false),
         }
     }
 
@@ -64,6 +69,24 @@ impl Task {
                 }
             }
         });
+
+        // Playback alone does not change where the run leads, so only these values are tracked.
+        let goals_met = Memo::new(move |_| self.progress.get().goals_met);
+        let is_sending = Memo::new(move |_| lab.with(Session::is_sending));
+        Effect::watch(
+            move || (lab.run.get(), goals_met.get(), is_sending.get()),
+            move |_, _, _| lab.peek(|session| self.assess(session)),
+            true,
+        );
+    }
+
+    fn assess(self, session: &Session) {
+        let setup = self.setup.read_value();
+        if setup.clicks(session) > 0 {
+            self.is_restored.set(false);
+        }
+        let is_off_path = setup.is_off_path(self.progress.get_untracked(), session);
+        self.is_off_path.set(is_off_path);
     }
 
     /// Begins a new attempt. Call it before replacing the run with the solution's.
@@ -72,7 +95,7 @@ impl Task {
     }
 }
 
-/// Says what is left to do, or that the experiment is done.
+/// Says what is left to do and whether that takes a Reset, or that the experiment is done.
 #[component]
 pub fn TaskStatus(task: Task) -> impl IntoView {
     let text = use_text();
@@ -89,6 +112,10 @@ pub fn TaskStatus(task: Task) -> impl IntoView {
         let goals = task.goals.read_value();
         match (progress.stage, goals.get(progress.goals_met)) {
             (Stage::Done, _) => Some(done().into_any()),
+            _ if task.is_restored.get() => Some(done().into_any()),
+            (_, Some(goal)) if task.is_off_path.get() => {
+                Some(inline(&say!(text, ExperimentOffPath, name = *goal)).into_any())
+            }
             (_, Some(goal)) => Some(inline(&say!(text, ExperimentToDo, name = *goal)).into_any()),
             (Stage::Flipping, None) => {
                 let toggles = &task.setup.read_value().toggles;

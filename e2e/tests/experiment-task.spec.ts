@@ -1,0 +1,70 @@
+// An experiment's task notices a wrong run, and remembers a finished one. The native tests try every experiment's goals.
+import type { Locator, Page } from "@playwright/test";
+import type { Clock } from "../helpers/clock";
+import { button } from "../helpers/lab";
+import { expect, open, ready, test } from "../helpers/page";
+
+const SPEED = 8;
+
+const experiment = (page: Page) => page.getByRole("region", { name: /^Experiment/ });
+const task = (page: Page) => experiment(page).getByRole("status").filter({ hasText: /^(Still to do|The experiment is done)/ });
+
+async function scrollToExperiment(page: Page): Promise<Locator> {
+  const section = experiment(page);
+  await section.evaluate((node) => node.scrollIntoView());
+  await expect(button(section, "Play")).toBeVisible();
+  return section;
+}
+
+async function start(page: Page, slug: string): Promise<void> {
+  await open(page, `lessons/en/${slug}/`);
+  await page.getByRole("list", { name: "Steps" }).getByRole("link").last().click();
+  const section = await scrollToExperiment(page);
+  await section.getByLabel("Speed").selectOption(String(SPEED));
+  await button(section, "Play").click();
+}
+
+/** Plays the cluster for `seconds` of its own time. */
+const playFor = (clock: Clock, seconds: number) => clock.advance((seconds * 1000) / SPEED);
+
+async function press(page: Page, clock: Clock, name: string, broker: number): Promise<void> {
+  await playFor(clock, 3);
+  await button(experiment(page).getByRole("group", { name: `Broker ${broker}`, exact: true }), name).click();
+}
+
+test("stalling the wrong broker and crashing the leader suggests Reset, which starts the task over", async ({ page, clock }) => {
+  await start(page, "acks-on-one-script");
+  await press(page, clock, "Stall", 3);
+  await expect(task(page)).toHaveText(/crash the leader$/);
+  await press(page, clock, "Crash", 1);
+  await expect(task(page)).toContainText("press Reset");
+
+  await button(experiment(page), "Reset").click();
+  await expect(task(page)).toHaveText(/crash the leader$/);
+});
+
+test("shutting every broker down does not finish the task of crashing one", async ({ page, clock }) => {
+  await start(page, "how-long-is-a-failover");
+  for (const broker of [1, 2, 3]) await press(page, clock, "Shut down", broker);
+  await playFor(clock, 20);
+  await expect(task(page)).toContainText(/^Still to do: crash the new leader.*press Reset/);
+});
+
+test("a finished experiment stays finished after a reload, also if a later attempt was given up", async ({ page, clock }) => {
+  const expectFinishedAfterReload = async () => {
+    await page.reload();
+    await ready(page);
+    const section = await scrollToExperiment(page);
+    await expect(task(page)).toContainText("The experiment is done.");
+    await expect(section.getByText("A flat line is an outage.")).toBeVisible();
+  };
+  await start(page, "first-ten-minutes");
+  await press(page, clock, "Crash", 1);
+  await playFor(clock, 20);
+  await expect(task(page)).toContainText("The experiment is done.");
+  await expectFinishedAfterReload();
+
+  await press(page, clock, "Crash", 3);
+  await expect(task(page)).toContainText("Still to do: crash the leader");
+  await expectFinishedAfterReload();
+});
