@@ -46,7 +46,9 @@ pub(crate) fn waits_from_send(facts: Facts<'_>, losses: &Losses) -> Vec<ReadWait
                 wait.period.end_or_forever()
             }
             (Some(readable), _) => readable,
-            (None, _) => abandoned_at(facts, write),
+            // The consumer can get a record from the leader that its follower never serves.
+            (None, Some(wait)) => wait.period.end_or_forever(),
+            (None, None) => abandoned_at(facts, write),
         };
 
         let lost = losses.event_of(record).map(|event| facts.event(event).at);
@@ -88,14 +90,18 @@ pub(crate) fn abandoned_at(facts: Facts<'_>, write: &Write) -> Millis {
     };
     let sent_until = write.ack.as_ref().map(end_of).or_else(request_left);
 
-    // A stale leader can append and drop a record long after its send has failed.
+    // A record that never was in the leader's log waits only while it is sent, even if a stale
+    // leader appends it much later.
     let dropped = dropped_at(write, record);
-    if let (Some(_), Some(ack), Some(first)) = (dropped, &write.ack, record.appended.first())
-        && end_of(ack) < first.since.at
+    if let (Some(dropped), Some(ack), Some(first)) = (dropped, &write.ack, record.appended.first())
+        && dropped <= first.since.at
     {
         return end_of(ack);
     }
 
-    let hidden_until = dropped.or(write.hidden.as_ref().map(end_of));
+    // The consumer's replica may never serve a record that the consumer has moved past.
+    let skipped = record.visible.filter(|_| record.skipped).map(|it| it.at);
+    let hidden = write.hidden.as_ref();
+    let hidden_until = dropped.or(hidden.map(|wait| wait.end.or(skipped).unwrap_or(FOREVER)));
     hidden_until.max(sent_until).unwrap_or_default()
 }

@@ -531,6 +531,17 @@ mod tests {
     }
 
     #[test]
+    fn a_recent_restart_is_named_only_if_min_isr_needs_that_broker() {
+        let restart = "at 5200ms stop 3 / after 10ms start 3";
+        for (settings, fault, is_named) in [("", "stop 2", true), ("min.isr=1", "kill 2", false)] {
+            let steps = format!("{restart} / after 20ms {fault}");
+            let reasons = under_traffic(settings, &steps).answer.reasons;
+            let told = reasons.iter().map(outline).collect::<Vec<_>>().join(", ");
+            assert_eq!(told.contains("Shutdown 3"), is_named, "{steps}: {told}");
+        }
+    }
+
+    #[test]
     fn a_fault_that_exposes_an_older_one_begins_the_outage() {
         let script = parse("at 1s pause-fetch 3\nat 12s kill-controller").expect("a valid script");
         let reasons = Answer::of(&sim::run(&script)).reasons;

@@ -65,13 +65,17 @@ pub fn faults_that_began<'a>(
         parts.any(|part| time_blamed(facts, fault, &part[0].by, part) >= shortest)
     };
 
-    // A repaired fault begins nothing, unless it ended a process, which must then join again.
+    // A repaired fault begins nothing, unless it ended a process without which the ISR is too small.
+    let is_missed = |id| {
+        let mut reasons = opening.iter().map(|it| &it.by);
+        reasons.any(|it| it.unmet_min_isr().is_some() && it.blamed_brokers().contains(id))
+    };
     let has_effect = |fault: &Interval<Fault>| {
-        let ends_process = match fault.by {
-            Fault::Broker(_, kind) => kind.ends_process(),
+        let must_rejoin = match fault.by {
+            Fault::Broker(id, kind) => kind.ends_process() && is_missed(id),
             Fault::ControllerDown => true,
         };
-        ends_process || fault.end_or_forever() >= start
+        must_rejoin || fault.end_or_forever() >= start
     };
     let has_failed_send = facts.impact.writes.iter().any(|write| {
         let wait = write.ack.as_ref().map(Period::from);
@@ -433,9 +437,11 @@ fn prevents(
         }
         _ => match kind {
             FaultKind::Stall | FaultKind::SlowFetch => leader != Some(id) && !status.is_away(id),
-            // The controller has removed the broker if only its response is missing.
+            // A blocked shutdown is harmless while the broker stays in service. It does not if only
+            // the controller's response is missing.
             FaultKind::Shutdown => {
-                !status.is_shutdown_blocked(id) || !status.partition.isr.contains(id)
+                let is_in_service = leader.is_some() && status.partition.isr.contains(id);
+                !(status.is_shutdown_blocked(id) && is_in_service)
             }
             FaultKind::Fencing => !matches!(task, Task::Fetch),
             _ => true,

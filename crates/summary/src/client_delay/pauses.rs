@@ -3,7 +3,7 @@
 
 use highwater_core::kafka::ids::Millis;
 
-use crate::facts::{Facts, LONG_WAIT, SHORTEST_STALL};
+use crate::facts::{Facts, LONG_WAIT, NOTICEABLE, SHORTEST_STALL};
 use crate::interval::{FOREVER, Interval, Period, remove_overlaps, total_length, within};
 use crate::losses::Losses;
 use crate::outages::ServiceOutages;
@@ -135,8 +135,10 @@ fn start_of(
     part: Period,
     first_missed: Millis,
 ) -> Millis {
+    // An outage that begins with the pause, or catches its first record in transit, is its fault.
+    let opening = part.start..part.start.plus(NOTICEABLE);
     let mut all = outages.writes.iter().chain(&outages.reads);
-    if all.any(|outage| outage.period.start == part.start) {
+    if all.any(|outage| opening.contains(&outage.period.start)) {
         return part.start;
     }
     if first_missed.since(part.start) > LONG_WAIT {

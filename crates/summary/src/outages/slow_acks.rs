@@ -30,6 +30,8 @@ pub struct SlowAck {
 struct Patience {
     /// The limit for the response to one request.
     response: Timeout,
+    /// The limit for a whole send, if the client has one.
+    delivery: Option<Timeout>,
     /// The time that followers have to copy a record, and the setting that decides it. `None` if
     /// the producer does not wait for them, or never gives up.
     replication: Option<(Millis, Timeout)>,
@@ -81,6 +83,7 @@ impl Patience {
             response: delivery
                 .filter(|it| it.value < request.value)
                 .unwrap_or(request),
+            delivery,
             replication,
             is_low_level,
             link_latency: settings.link_latency,
@@ -181,10 +184,11 @@ pub(super) fn intervals(facts: Facts<'_>, writes: &[&Write], acks: &[Millis]) ->
     });
 
     let mut blocked = Vec::new();
-    // A script's send can have a longer timeout than the setting, and then fails for other reasons.
+    // A send that its own timeout lets wait longer than others fails for other reasons.
+    let delivery = patience.delivery.map_or(FOREVER, |it| it.value);
     let failed = writes.iter().filter(|write| {
-        facts.failures.contains_key(&write.send)
-            && facts.calls()[write.send.0 as usize].timeout <= facts.settings().request_timeout
+        let limit = facts.calls()[write.send.0 as usize].timeout.min(delivery);
+        facts.failures.contains_key(&write.send) && limit <= patience.response.value
     });
     for wait in failed.flat_map(|write| &write.ack).map(Period::from) {
         let failed_at = wait.end_or_forever();
