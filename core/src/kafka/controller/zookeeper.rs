@@ -187,6 +187,8 @@ impl Controller {
             // (`KafkaController.updateLeaderEpochAndSendRequest`).
             leader: Some(leader),
             isr: Some(isr),
+            // ZooKeeper has no ELR, but a start section can name one with a removed replica.
+            elr: Some(BrokerSet::new()),
             replicas: Some(replicas),
             adding: Some(adding),
             removing: Some(removing),
