@@ -14,7 +14,7 @@ use highwater_core::scenario::{Action, Produce, Scenario, Step, When, names};
 use highwater_core::sim::impact::Blocker;
 use highwater_core::sim::{Instant, RecordVerdict, Verdict};
 use highwater_summary::answer::{Availability, Period};
-use highwater_summary::{LONG_WAIT, Timeout};
+use highwater_summary::{LONG_WAIT, NOTICEABLE, Timeout};
 
 use crate::incidents::SEND_INTERVAL;
 use crate::{Case, SummarizedRun};
@@ -243,8 +243,8 @@ fn check_read_recovery(before: &SummarizedRun, after: &SummarizedRun) -> Result<
 }
 
 /// The times of the acks, in order. Under traffic, a lone late ack, for the first sends after the
-/// previous ack, is left out if the producer then waits again: it ends no outage.
-fn acks_that_end_a_gap(verdict: &Verdict, has_traffic: bool) -> Vec<Millis> {
+/// previous ack, is left out if the next comes at least `next_wait` later: it ends no outage.
+fn acks_that_end_a_gap(verdict: &Verdict, has_traffic: bool, next_wait: Millis) -> Vec<Millis> {
     let mut last_send_by_ack = BTreeMap::new();
     for record in &verdict.records {
         if let Some(ack) = record.acknowledged {
@@ -258,7 +258,7 @@ fn acks_that_end_a_gap(verdict: &Verdict, has_traffic: bool) -> Vec<Millis> {
         let began_gap = acks.last().is_some_and(|ack| sent.since(*ack) <= LONG_WAIT);
         let waits_again = all
             .get(index + 1)
-            .is_some_and(|(next, _)| next.since(at) >= LONG_WAIT);
+            .is_some_and(|(next, _)| next.since(at) >= next_wait);
         if !(has_traffic && began_gap && at.since(sent) >= LONG_WAIT && waits_again) {
             acks.push(at);
         }
@@ -295,21 +295,24 @@ pub fn check_outage_lengths(case: &Case) -> Result<u64, String> {
         return Ok(0);
     };
 
-    let acks = acks_that_end_a_gap(&verdict, case.has_traffic());
-    // Ignore gaps between acks that begin after the last send, because the steady traffic has ended
-    // by then.
-    let waited = acks.windows(2).filter(|pair| pair[0] < last.sent.at);
-    let measured = waited
-        .map(|pair| pair[1].since(pair[0]))
-        .max()
-        .unwrap_or_default();
+    // A wait of less than a second after a late ack continues the outage only if a fault caused it.
+    // The acks do not show that, so the gap is measured both ways.
+    let [measured, with_brief_waits] = [LONG_WAIT, NOTICEABLE].map(|next_wait| {
+        let acks = acks_that_end_a_gap(&verdict, case.has_traffic(), next_wait);
+        // Ignore gaps between acks that begin after the last send, because the steady traffic has
+        // ended by then.
+        let waited = acks.windows(2).filter(|pair| pair[0] < last.sent.at);
+        let gaps = waited.map(|pair| pair[1].since(pair[0]));
+        gaps.max().unwrap_or_default()
+    });
 
     let writes = summary.answer.writes;
     let claimed = writes.longest_outage.map_or(Millis(0), Period::length);
     let began_under_traffic = writes
         .longest_outage
         .is_none_or(|outage| outage.start < last.sent.at);
-    if began_under_traffic && claimed.0.abs_diff(measured.0) > 2 * SEND_INTERVAL.0 {
+    let agrees = |gap: Millis| claimed.0.abs_diff(gap.0) <= 2 * SEND_INTERVAL.0;
+    if began_under_traffic && !agrees(measured) && !agrees(with_brief_waits) {
         return Err(format!(
             "writes are said to stop for {claimed} ms, but the longest time without an ack is {measured} ms"
         ));

@@ -19,13 +19,12 @@ mod waits;
 mod window;
 
 use highwater_core::kafka::cause::Rule;
-use highwater_core::kafka::event::{ChangeReason, Election, EventKind, Outcome, Stop};
+use highwater_core::kafka::event::{ChangeReason, Election, Event, EventKind, Outcome, Stop};
 use highwater_core::kafka::ids::Millis;
 use highwater_core::kafka::message::Node;
 use highwater_core::kafka::rules::Truncation;
 use highwater_core::kafka::settings::Acks;
 use highwater_core::scenario::Action;
-use highwater_core::sim::Run;
 use highwater_summary::answer::{Data, Period, ReadPause};
 use highwater_summary::{Analysis, BrokerExit, ExitReason, Finding, Part, Summary};
 
@@ -164,12 +163,20 @@ fn check_finding(
     }
 }
 
-/// Whether a broker has given up for `exit.reason` since its last start.
-fn has_exited(run: &Run, exit: BrokerExit) -> bool {
-    let kinds = run.events.iter().rev().map(|event| &event.kind);
-    let mut since_start = kinds.take_while(
-        |kind| !matches!(kind, EventKind::BrokerStarted { broker, .. } if *broker == exit.broker),
-    );
+/// Whether a broker has given up for `exit.reason` since its last start. A `bounce` step is no such
+/// start, because the registration goes on through it.
+fn has_exited(history: &History<'_>, exit: BrokerExit) -> bool {
+    let run = history.run;
+    let is_start = |event: &Event| {
+        let mut earlier = history.before(event.id).iter().rev();
+        matches!(event.kind, EventKind::BrokerStarted { broker, .. } if broker == exit.broker)
+            && !matches!(
+                earlier.find_map(|it| history.action_of(it)),
+                Some(Action::Bounce { .. })
+            )
+    };
+    let since_start = run.events.iter().rev().take_while(|event| !is_start(event));
+    let mut since_start = since_start.map(|event| &event.kind);
     let is_down = !run.last().cluster().is_up(Node::Broker(exit.broker));
 
     match exit.reason {
@@ -514,7 +521,7 @@ fn is_supported(history: &History<'_>, finding: &Finding, delays: &[Period]) -> 
         Finding::ControllerDown { .. } => history.was_controller_down(history.end()),
         Finding::MustRecover(repair) => history.must_recover(repair),
         Finding::ShutdownBlocked(brokers) => brokers.iter().all(|id| history.awaits_shutdown(id)),
-        Finding::Exited(exit) => has_exited(history.run, *exit),
+        Finding::Exited(exit) => has_exited(history, *exit),
         Finding::StartedWithout(gap) => start_section::lacks_committed(history.run, gap),
         &Finding::StartIgnored { broker, at } => {
             let events = &history.run.events;

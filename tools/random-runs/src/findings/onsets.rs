@@ -1,7 +1,7 @@
 //! Checks that the cause line names the fault that began each outage in the tiles.
 
 use highwater_core::kafka::event::{Event, EventKind};
-use highwater_core::kafka::ids::{EventId, Millis};
+use highwater_core::kafka::ids::Millis;
 use highwater_core::kafka::message::Node;
 use highwater_core::scenario::value::StepOutcome;
 use highwater_core::scenario::{Action, Scenario, When};
@@ -11,6 +11,7 @@ use highwater_summary::{
 };
 
 use super::history::History;
+use super::window::Window;
 use crate::claims::send_step;
 use crate::{Case, SummarizedRun};
 
@@ -44,12 +45,14 @@ pub fn check_named(case: &Case, history: &History<'_>, answer: &Answer) -> Resul
 
         let mut changed = without(history, &faults);
         let mut is_coincidence = begins_at(case, &changed, service, outage.start);
-        if !is_coincidence && service == Service::Writes && availability.is_idle {
-            // An idle partition reports a stall only if it ends soon, so ask a send.
-            let steps = &history.run.steps;
-            let place = steps.partition_point(|it| it.began.is_some_and(|at| at <= outage.start));
-            let send = send_step(When::At(outage.start), None);
-            changed.steps.insert(place, send);
+        if !is_coincidence && service == Service::Writes {
+            // A stall may show only once a record reaches the leader, so ask two sends. The first may
+            // only refresh the producer's metadata.
+            for sent in [outage.start.plus(NOTICEABLE), outage.start] {
+                let steps = &history.run.steps;
+                let place = steps.partition_point(|it| it.began.is_some_and(|at| at <= sent));
+                changed.steps.insert(place, send_step(When::At(sent), None));
+            }
             is_coincidence = begins_at(case, &changed, service, outage.start);
         }
         if !is_coincidence {
@@ -83,9 +86,13 @@ fn faults_at_start(history: &History<'_>, outage: Period) -> Vec<StepFault> {
             return None;
         }
         let fault = stopping_fault(history.action_of(event)?)?;
-        let later = events.partition_point(|it| it.at < event.at.plus(LONG_WAIT));
-        let has_lasted = history.was_in_force(fault, EventId(later as u32));
-        has_lasted.then_some(StepFault {
+        let first_second = Period {
+            start: event.at.plus(Millis(1)),
+            end: Some(event.at.plus(LONG_WAIT).since(Millis(1))),
+        };
+        let was_repaired = Window::new(history, first_second)
+            .at_some_point(|_, next| !history.was_in_force(fault, next));
+        (!was_repaired).then_some(StepFault {
             step: step as usize,
             at: event.at,
             fault,

@@ -36,7 +36,14 @@ fn has_waiting_record(history: &History<'_>, at: Millis) -> bool {
     let state = history.run.at(Instant::end_of(at));
     let cluster = state.cluster();
     let mut brokers = cluster.brokers.iter();
-    cluster.producer.is_busy() || brokers.any(|it| it.leo() > cluster.consumer.position)
+    // A request can still be under way after the producer has finished with it.
+    let is_under_way = history.appends.iter().any(|append| {
+        (append.send.0 as usize) < cluster.producer.calls.len()
+            && history.run.events[append.event.0 as usize].at > at
+    });
+    cluster.producer.is_busy()
+        || is_under_way
+        || brokers.any(|it| it.leo() > cluster.consumer.position)
 }
 
 /// A leader with old metadata can apply any value that was set before the pause ended.

@@ -1,12 +1,12 @@
 //! Checks the gain and the price of a flip.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use highwater_core::kafka::event::{EventKind, Outcome};
 use highwater_core::kafka::settings::Acks;
 use highwater_i18n::impact::duration;
 use highwater_summary::flip::{Effect, Harm, Interruption};
-use highwater_summary::{DelayKind, Part, Service, Severity};
+use highwater_summary::{DelayKind, LONG_WAIT, Part, Service, Severity};
 
 use super::Side;
 
@@ -105,8 +105,13 @@ fn is_interrupted(side: &Side<'_>, service: Service, claim: Interruption) -> boo
     }
 
     // No send of an outage is acknowledged well before its end. Only `acks=all` counts if a script
-    // mixes values.
+    // mixes values. Under traffic, a late ack for a send of its first second ends no outage.
     let run = &side.result.run;
+    let counts_from = if run.scenario.has_traffic() {
+        delay.period.start.plus(LONG_WAIT)
+    } else {
+        delay.period.start
+    };
     let uses_all = side.history.sends.values().any(|it| it.1 == Acks::All);
     let mut acks = side.history.acks.iter();
     is_shown
@@ -116,30 +121,42 @@ fn is_interrupted(side: &Side<'_>, service: Service, claim: Interruption) -> boo
                 .at;
             let at = run.events[ack.sent.0 as usize].at;
             (ack.acks == Acks::All || !uses_all)
-                && sent > delay.period.start
-                && Some(at.plus(highwater_summary::LONG_WAIT)) < delay.period.end
+                && sent > counts_from
+                && Some(at.plus(LONG_WAIT)) < delay.period.end
         })
 }
 
-/// The records whose every finished send has ended in an error.
+/// The records whose first send has ended in an error. The application has seen that error, even if
+/// the script sends them again.
 pub(super) fn failed_records(side: &Side<'_>) -> u64 {
-    let (mut failed, mut succeeded) = (BTreeSet::new(), BTreeSet::new());
-    let records_of = |send| side.history.sends[&send].0.clone();
+    let mut has_failed = BTreeMap::new();
     for event in side.events() {
-        match event.kind {
+        let (send, is_error) = match event.kind {
             EventKind::ProduceAnswered {
                 send,
-                outcome: Outcome::Ok(_) | Outcome::NoAnswerExpected,
+                outcome,
+                retry: false,
                 ..
-            } => succeeded.extend(records_of(send)),
-            EventKind::ProduceAnswered {
-                send, retry: false, ..
-            }
-            | EventKind::DeliveryTimedOut { send } => failed.extend(records_of(send)),
-            _ => {}
+            } => (
+                send,
+                !matches!(outcome, Outcome::Ok(_) | Outcome::NoAnswerExpected),
+            ),
+            EventKind::DeliveryTimedOut { send } => (send, true),
+            _ => continue,
+        };
+        has_failed.entry(send).or_insert(is_error);
+    }
+
+    let mut first_sends = BTreeMap::new();
+    for (send, (records, _)) in &side.history.sends {
+        for record in records.clone() {
+            first_sends.entry(record).or_insert(send);
         }
     }
-    failed.difference(&succeeded).count() as u64
+    let first_sends = first_sends.into_values();
+    first_sends
+        .filter(|send| has_failed.get(*send) == Some(&true))
+        .count() as u64
 }
 
 fn fewest_copies(side: &Side<'_>) -> Option<usize> {

@@ -55,7 +55,7 @@ pub(super) fn holds(mechanism: &Mechanism, strict: &Side<'_>, loose: &Side<'_>) 
             let is_parked = has(strict, |it| matches!(it, EventKind::ProduceParked { .. }));
             let is_replica = |id| strict.result.run.scenario.all_replicas().contains(&id);
             own.acks == Acks::All
-                && (is_parked || is_idle(strict))
+                && (is_parked || had_nothing_to_hold(strict))
                 && brokers.iter().all(is_replica)
         }
         Mechanism::TooFewToAck(size) => {
@@ -90,9 +90,10 @@ fn has(side: &Side<'_>, matches: impl Fn(&EventKind) -> bool) -> bool {
     side.events().iter().any(|event| matches(&event.kind))
 }
 
-/// Whether the longest outage of writes had no send, so that none could wait.
-fn is_idle(side: &Side<'_>) -> bool {
-    side.result.answer().writes.is_idle
+/// Whether no record could wait for followers: the longest outage of writes had no send, or no send
+/// reached a log.
+fn had_nothing_to_hold(side: &Side<'_>) -> bool {
+    side.result.answer().writes.is_idle || side.history.appends.is_empty()
 }
 
 /// Whether the ISR has had a size that `matches`.
