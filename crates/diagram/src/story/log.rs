@@ -59,11 +59,12 @@ pub fn log_blocks(context: &SceneContext<'_>, cluster: &Cluster, broker: &Broker
     let cut = dropped.first().map_or(Offset(u64::MAX), |batch| batch.base);
 
     // Dropped records come before their replacements. After them, they would read as the log's end.
-    let mut groups = entry_groups(cluster, &marks, with_epochs, cut);
-    let replacements = groups.split_off(groups.partition_point(|group| group.batch.base < cut));
+    // No block is split for that, because published figures keep their heights.
+    let mut groups = entry_groups(cluster, &marks, with_epochs);
+    let replacements = groups.split_off(groups.partition_point(|group| group.batch.end() <= cut));
     for batch in dropped {
         let group = EntryGroup::new(batch, RecordMark::Dropped, with_epochs);
-        push_or_merge(&mut groups, group, &[]);
+        push_or_merge(&mut groups, group, None);
     }
     groups.extend(replacements);
 
@@ -103,14 +104,9 @@ fn elide(blocks: &mut Vec<LogBlock>) {
 }
 
 /// Splits a broker's log into groups of entries in the same state, such as committed. It also
-/// splits where the replicas' logs begin to differ, so that the difference is visible, and at `cut`.
+/// splits where the replicas' logs begin to differ, so that the difference is visible.
 /// `with_epochs` splits the initial state's entries by leader epoch.
-fn entry_groups(
-    cluster: &Cluster,
-    marks: &LogMarks<'_>,
-    with_epochs: bool,
-    cut: Offset,
-) -> Vec<EntryGroup> {
+fn entry_groups(cluster: &Cluster, marks: &LogMarks<'_>, with_epochs: bool) -> Vec<EntryGroup> {
     let broker = marks.broker;
     let replicas = &cluster.controller.partition.replicas;
     let others = cluster
@@ -129,7 +125,7 @@ fn entry_groups(
     // The last border lies beyond every log, so the loop below reaches the end of each batch.
     let mut borders: Vec<Offset> = marks
         .borders()
-        .chain([common_prefix_end, cut, Offset(u64::MAX)])
+        .chain([common_prefix_end, Offset(u64::MAX)])
         .collect();
     borders.sort();
 
@@ -142,7 +138,7 @@ fn entry_groups(
                 push_or_merge(
                     &mut groups,
                     EntryGroup::new(batch, mark, with_epochs),
-                    &[common_prefix_end, cut],
+                    Some(common_prefix_end),
                 );
                 from = batch.end();
             }
@@ -152,8 +148,8 @@ fn entry_groups(
 }
 
 /// Extends the last group with `next` if one block can show both, or else starts a new group. Never
-/// merges across one of `borders`.
-fn push_or_merge(groups: &mut Vec<EntryGroup>, next: EntryGroup, borders: &[Offset]) {
+/// merges across `border`.
+fn push_or_merge(groups: &mut Vec<EntryGroup>, next: EntryGroup, border: Option<Offset>) {
     let continues = |last: &EntryGroup| {
         let is_consecutive = match (last.batch.payload, next.batch.payload) {
             (Payload::Records { first }, Payload::Records { first: next }) => {
@@ -164,7 +160,7 @@ fn push_or_merge(groups: &mut Vec<EntryGroup>, next: EntryGroup, borders: &[Offs
         };
         is_consecutive
             && (last.mark, last.epoch) == (next.mark, next.epoch)
-            && !borders.contains(&next.batch.base)
+            && border != Some(next.batch.base)
     };
     match groups.last_mut() {
         Some(last) if continues(last) => last.batch.count += next.batch.count,

@@ -70,7 +70,7 @@ fn changes_before_the_first_step_have_their_own_row() {
         &post("forked-log"),
         "1. At the start … #1 ep 2 (differs from the leader's log) … LEO 3, HW 0 \
          … 2. Replication continues | Broker 0 truncates to 1, where its own epoch 1 ends \
-         … Broker 0: #0 ep 1 #1–2 ep 2 (dropped) #1 ep 1; LEO 2, HW 2",
+         … Broker 0: #1–2 ep 2 (dropped) #0–1 ep 1; LEO 2, HW 2",
     );
     assert_eq!(
         titles(&post("epoch-6-ends-at-5")),
