@@ -58,21 +58,25 @@ pub fn log_blocks(context: &SceneContext<'_>, cluster: &Cluster, broker: &Broker
     let dropped = dropped_batches(context, broker);
     let cut = dropped.first().map_or(Offset(u64::MAX), |batch| batch.base);
 
-    // Dropped records come before their replacements. After them, they would read as the log's end.
-    // No block is split for that, because published figures keep their heights.
-    let mut groups = entry_groups(cluster, &marks, with_epochs);
-    let replacements = groups.split_off(groups.partition_point(|group| group.batch.end() <= cut));
+    let mut dropped_groups = Vec::new();
     for batch in dropped {
         let group = EntryGroup::new(batch, RecordMark::Dropped, with_epochs);
-        push_or_merge(&mut groups, group, None);
+        push_or_merge(&mut dropped_groups, group, None);
     }
-    groups.extend(replacements);
 
     let has_names = !context.text.has_record_offsets();
-    let mut blocks: Vec<LogBlock> = groups
-        .into_iter()
-        .flat_map(|group| blocks_of_group(group, has_names))
-        .collect();
+    let blocks_of = |groups: Vec<EntryGroup>| {
+        let groups = groups.into_iter();
+        groups.flat_map(move |group| blocks_of_group(group, has_names))
+    };
+
+    // Dropped records come before their replacements. After them, they would read as the log's end.
+    // No block is split for that, because published figures keep their heights.
+    let mut blocks: Vec<_> = blocks_of(entry_groups(cluster, &marks, with_epochs)).collect();
+    let place = blocks.partition_point(|(end, _)| *end <= cut);
+    blocks.splice(place..place, blocks_of(dropped_groups));
+
+    let mut blocks = blocks.into_iter().map(|(_, block)| block).collect();
     elide(&mut blocks);
     blocks
 }
@@ -233,10 +237,11 @@ fn was_fetched_again(broker: &Broker, batch: &Batch) -> bool {
         .is_some_and(|now| now.agrees_at(batch, last))
 }
 
+/// The blocks of a group, each with the offset at which it ends.
 fn blocks_of_group(
     EntryGroup { batch, mark, epoch }: EntryGroup,
     has_names: bool,
-) -> Vec<LogBlock> {
+) -> Vec<(Offset, LogBlock)> {
     let block = |name| LogBlock {
         name: match epoch {
             Some(epoch) => format!("{name}\u{a0}ep\u{a0}{epoch}"),
@@ -250,14 +255,16 @@ fn blocks_of_group(
     let (prefix, first) = match batch.payload {
         Payload::Records { first } if has_names => ("m", first),
         Payload::Records { .. } | Payload::Before => ("#", batch.base.0),
-        Payload::Marker { commit } => return vec![block(marker_name(commit))],
+        Payload::Marker { commit } => return vec![(batch.end(), block(marker_name(commit)))],
     };
 
     let last = first + (batch.count - 1);
     if batch.count >= MIN_ENTRIES_PER_RANGE || (epoch.is_some() && batch.count > 1) {
-        return vec![block(format!("{prefix}{first}–{last}"))];
+        return vec![(batch.end(), block(format!("{prefix}{first}–{last}")))];
     }
-    (first..=last)
-        .map(|number| block(format!("{prefix}{number}")))
-        .collect()
+    let single = |index: u64| {
+        let name = format!("{prefix}{}", first + index);
+        (batch.base.plus(index + 1), block(name))
+    };
+    (0..batch.count).map(single).collect()
 }
