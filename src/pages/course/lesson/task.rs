@@ -6,7 +6,7 @@ use highwater_lab::session::Session;
 use highwater_lessons::experiment::{Setup, Stage, TaskProgress};
 use leptos::prelude::*;
 
-use crate::browser::scroll;
+use crate::browser::{focus, scroll};
 use crate::i18n::use_text;
 use crate::pages::course::progress::use_progress;
 use crate::pages::course::prose::inline;
@@ -22,6 +22,8 @@ pub struct Task {
     pub stage: Memo<Stage>,
     /// Whether this attempt has met every goal. Until it begins, an earlier visit's attempt counts.
     pub is_done: Memo<bool>,
+    /// Notifies when the reader asks to start over.
+    pub reset: Trigger,
     /// The label of each goal.
     goals: StoredValue<Vec<String>>,
     progress: RwSignal<TaskProgress>,
@@ -50,6 +52,7 @@ impl Task {
             setup: StoredValue::new(setup),
             stage,
             is_done,
+            reset: Trigger::new(),
             goals: StoredValue::new(goals),
             progress,
             is_restored,
@@ -107,15 +110,24 @@ pub fn TaskStatus(task: Task) -> impl IntoView {
             </button>
         }
     };
+    // In one column, the Reset button is a screen away.
+    let retry = move |_| {
+        focus::first_of(&[".experiment .player-toggle"]);
+        task.reset.notify();
+    };
+    let missed = move |goal: &String| {
+        view! {
+            {inline(&say!(text, ExperimentOffPath, name = *goal))}" "
+            <button type="button" class="link" on:click=retry>{say!(text, ExperimentRetry)}</button>
+        }
+    };
     let words = move || {
         let progress = task.progress.get();
         let goals = task.goals.read_value();
         match (progress.stage, goals.get(progress.goals_met)) {
             (Stage::Done, _) => Some(done().into_any()),
             _ if task.is_restored.get() => Some(done().into_any()),
-            (_, Some(goal)) if task.is_off_path.get() => {
-                Some(inline(&say!(text, ExperimentOffPath, name = *goal)).into_any())
-            }
+            (_, Some(goal)) if task.is_off_path.get() => Some(missed(goal).into_any()),
             (_, Some(goal)) => Some(inline(&say!(text, ExperimentToDo, name = *goal)).into_any()),
             (Stage::Flipping, None) => {
                 let toggles = &task.setup.read_value().toggles;

@@ -29,7 +29,7 @@ pub fn ExperimentScreen(
     /// Stops the clock while it is true.
     is_suspended: Signal<bool>,
 ) -> impl IntoView {
-    let (lab, original) = start(task);
+    let (lab, _) = start(task);
     let Setup {
         buttons,
         toggles,
@@ -55,7 +55,7 @@ pub fn ExperimentScreen(
                             <div class="toggle-rows"><Toggles which=toggles /></div>
                         })}
                         <div class="lab-actions">
-                            <button class="btn" on:click=move |_| lab.reset_to(original.get_value())>
+                            <button class="btn" on:click=move |_| task.reset.notify()>
                                 {say!(use_text(), LessonReset)}
                             </button>
                             <SolutionAndLabLink task />
@@ -96,6 +96,11 @@ fn start(task: Task) -> (Lab, StoredValue<Session>) {
     let original = StoredValue::new(task.setup.read_value().session());
     let lab = Lab::new(original.get_value());
     task.follow(lab);
+    Effect::watch(
+        move || task.reset.track(),
+        move |_, _, _| lab.reset_to(original.get_value()),
+        false,
+    );
     (lab, original)
 }
 
