@@ -176,7 +176,7 @@ test("an experiment loads below the last step, and Show me solves it @phone", as
   await expectAccessible(page);
 
   await button(section, "Full verdict").click();
-  await expect(page.getByRole("dialog", { name: "Full verdict" })).toContainText("before, with acks=1: 9 records lost");
+  await expect(page.getByRole("dialog", { name: "Full verdict" })).toContainText("2 of 3 brokers had it");
   await page.keyboard.press("Escape");
   await expect(button(section, "Full verdict")).toBeFocused();
 });
