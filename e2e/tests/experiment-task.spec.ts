@@ -7,7 +7,7 @@ import { expect, open, ready, test } from "../helpers/page";
 const SPEED = 8;
 
 const experiment = (page: Page) => page.getByRole("region", { name: /^Experiment/ });
-const task = (page: Page) => experiment(page).getByRole("status").filter({ hasText: /^(Still to do|Your run has missed|The experiment is done)/ });
+const task = (page: Page) => experiment(page).getByRole("status").filter({ hasText: /^(Still to do|Your run is off track|The experiment is done)/ });
 
 async function scrollToExperiment(page: Page): Promise<Locator> {
   const section = experiment(page);
@@ -37,7 +37,7 @@ test("stalling the wrong broker and crashing the leader suggests Reset, which st
   await press(page, clock, "Stall", 3);
   await expect(task(page)).toHaveText(/crash the leader$/);
   await press(page, clock, "Crash", 1);
-  await expect(task(page)).toContainText("Your run has missed this goal");
+  await expect(task(page)).toContainText("Your run is off track");
 
   await button(task(page), "Reset and try again").click();
   await expect(button(experiment(page), "Play")).toBeFocused();
@@ -48,7 +48,7 @@ test("shutting every broker down does not finish the task of crashing one", asyn
   await start(page, "how-long-is-a-failover");
   for (const broker of [1, 2, 3]) await press(page, clock, "Shut down", broker);
   await playFor(clock, 20);
-  await expect(task(page)).toContainText(/missed this goal: crash the new leader.*Reset/);
+  await expect(task(page)).toContainText(/off track for this goal: crash the new leader.*Reset/);
 });
 
 test("a finished experiment stays finished after a reload, also if a later attempt was given up", async ({ page, clock }) => {
@@ -66,6 +66,6 @@ test("a finished experiment stays finished after a reload, also if a later attem
   await expectFinishedAfterReload();
 
   await press(page, clock, "Crash", 3);
-  await expect(task(page)).toContainText("Still to do: crash the leader");
+  await expect(task(page)).toContainText("off track for this goal: crash the leader");
   await expectFinishedAfterReload();
 });
