@@ -118,7 +118,8 @@ test("a ready figure is five clicks from the front page, and its results open th
   await page.getByRole("link", { name: /^Break a running cluster/ }).click();
   await button(page, "Share").click();
   await page.getByRole("link", { name: "Ready figures" }).click();
-  await page.getByRole("link", { name: "min.insync.replicas 2 or 1" }).click();
+  // Until the style sheet arrives, the hidden figure has a link of almost the same name.
+  await page.getByRole("link", { name: "min.insync.replicas 2 or 1, with three replicas and acks=all", exact: true }).click();
   const figure = page.getByRole("region", { name: "min.insync.replicas 2 or 1" });
   await button(figure, "Copy embed").click();
   await expect(button(figure, "Copied")).toBeVisible();
