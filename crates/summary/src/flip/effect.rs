@@ -152,7 +152,7 @@ pub(super) struct Results {
     pub hides_writes: bool,
     pub failed: u64,
     pub reads: Interruption,
-    /// `None` in live play, whose tiles do not say.
+    /// `None` if the tiles do not say, as in live play.
     pub ends_with_leader: Option<bool>,
     /// False with `acks=0`.
     pub expects_acks: bool,
@@ -180,8 +180,10 @@ pub(super) fn differences(before: &Results, after: &Results) -> Vec<Effect> {
             after: after.reads,
         },
     ]);
-    if before.ends_with_leader != after.ends_with_leader {
-        effects.extend(after.ends_with_leader.map(Effect::Leader));
+    if let (Some(had_leader), Some(has_leader)) = (before.ends_with_leader, after.ends_with_leader)
+        && had_leader != has_leader
+    {
+        effects.push(Effect::Leader(has_leader));
     }
     effects.extend(acks(before, after));
 

@@ -40,7 +40,7 @@ impl<'a> KnownRun<'a> {
             hides_writes: false,
             failed: answer.failed,
             reads: final_interruption(answer, Service::Reads),
-            ends_with_leader: Some(run.summary.index.last().partition.leader.is_some()),
+            ends_with_leader: ends_with_leader(run),
             expects_acks: run.script.settings().acks != Acks::None,
             copies: answer.copies,
         };
@@ -150,6 +150,14 @@ fn final_harms(run: AnalyzedRun<'_>) -> [u64; 6] {
     harms[..worst as usize].fill(0);
     harms[worst as usize] = count;
     harms
+}
+
+/// `None` if the controller lists a leader that serves no reads, such as one that has crashed.
+fn ends_with_leader(run: AnalyzedRun<'_>) -> Option<bool> {
+    match run.summary.index.last().partition.leader {
+        Some(_) if run.answer().reads.has_ongoing_outage() => None,
+        leader => Some(leader.is_some()),
+    }
 }
 
 fn final_interruption(answer: &Answer, service: Service) -> Interruption {
