@@ -27,18 +27,24 @@ use steps::StepsView;
 use story::StoryView;
 
 /// The timeline of run A, and of run B during a comparison.
-pub type RunTimelines = Memo<Arc<[Timeline]>>;
+pub type RunTimelines = Memo<Arc<[Arc<Timeline>]>>;
 
 /// Derives the timelines of the [`Lab`](crate::store::Lab) in context, up to the instant that
 /// `limit` gives.
 pub fn use_timelines(limit: fn(&Session) -> Option<Instant>) -> RunTimelines {
     let lab = use_lab();
     let until = lab.select(limit);
-    shared_memo(move || {
-        let _ = (lab.run.get(), lab.run_b.get());
-        let until = until.get();
-        lab.peek(|session| views::timelines_until(session, until))
-            .into()
+    let last_run = shared_memo(move || match lab.run_b.get() {
+        Some(b) => Arc::clone(&b.result),
+        None => lab.run.get(),
+    });
+
+    // Each run has its own memo, so that a change of one does not rebuild the other's timeline.
+    let [a, b] = [lab.run, last_run]
+        .map(|run| shared_memo(move || Arc::new(run.get().timeline(until.get()))));
+    shared_memo(move || match lab.run_b.get() {
+        Some(_) => [a.get(), b.get()].into(),
+        None => [a.get()].into(),
     })
 }
 

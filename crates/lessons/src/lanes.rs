@@ -1,5 +1,7 @@
 //! Builds a step's lanes (the charts under its cluster view) for each stage of its playback.
 
+use std::sync::Arc;
+
 use highwater_core::kafka::ids::Millis;
 use highwater_core::sim::Instant;
 use highwater_diagram::charts::{Charts, Lanes};
@@ -28,10 +30,11 @@ impl StepLanes {
     }
 
     /// Builds the timeline of each run, without the events from `until` on.
-    pub fn timelines(&self, session: &Session, until: Instant) -> Vec<Timeline> {
+    pub fn timelines(&self, session: &Session, until: Instant) -> Vec<Arc<Timeline>> {
         let until = until.min(self.end.into());
         let runs = session.runs();
         runs.map(|result| result.timeline(Some(until).filter(|until| *until < result.end())))
+            .map(Arc::new)
             .collect()
     }
 
@@ -39,7 +42,7 @@ impl StepLanes {
     pub fn charts(
         &self,
         session: &Session,
-        timelines: &[Timeline],
+        timelines: &[Arc<Timeline>],
         now: Millis,
         text: &Text,
     ) -> Charts {

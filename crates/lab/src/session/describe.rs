@@ -1,5 +1,7 @@
 //! Describes a session in sentences: one row of the Steps view, or the whole run.
 
+use std::sync::Arc;
+
 use highwater_core::kafka::event::EventKind;
 use highwater_core::kafka::ids::{EventId, Millis};
 use highwater_core::kafka::map::Set;
@@ -18,7 +20,7 @@ const MAX_SENTENCES_PER_RUN: usize = 6;
 pub fn explain_events_at(
     text: &Text,
     session: &Session,
-    timelines: &[Timeline],
+    timelines: &[Arc<Timeline>],
     at: Millis,
 ) -> Vec<String> {
     let mut sentences = Vec::new();

@@ -1,5 +1,7 @@
 //! Builds a session's timeline views, and the drawing options for its cluster and Messages views.
 
+use std::sync::Arc;
+
 use highwater_core::sim::Instant;
 use highwater_diagram::charts::Charts;
 use highwater_diagram::messages::Layout;
@@ -25,15 +27,15 @@ pub fn timeline_view(session: &Session) -> TimelineView {
 
 /// Builds the timeline of run A, and of run B during a comparison. Omits events hidden by an
 /// unanswered question.
-pub fn timelines(session: &Session) -> Vec<Timeline> {
+pub fn timelines(session: &Session) -> Vec<Arc<Timeline>> {
     timelines_until(session, session.until())
 }
 
 /// Like [`timelines`], but omits the events after `until`.
-pub fn timelines_until(session: &Session, until: Option<Instant>) -> Vec<Timeline> {
+pub fn timelines_until(session: &Session, until: Option<Instant>) -> Vec<Arc<Timeline>> {
     session
         .runs()
-        .map(|result| result.timeline(until))
+        .map(|result| Arc::new(result.timeline(until)))
         .collect()
 }
 
@@ -42,7 +44,7 @@ pub fn timelines_until(session: &Session, until: Option<Instant>) -> Vec<Timelin
 pub fn sources<'a>(
     text: &Text,
     session: &'a Session,
-    timelines: &'a [Timeline],
+    timelines: &'a [Arc<Timeline>],
 ) -> Vec<Source<'a>> {
     let sides = Side::enumerate(session.runs().zip(timelines));
     sides
@@ -79,7 +81,7 @@ pub fn story(text: &Text, session: &Session) -> Story {
 pub fn story_from_timelines(
     text: &Text,
     session: &Session,
-    timelines: &[Timeline],
+    timelines: &[Arc<Timeline>],
     until: Option<Instant>,
     parts: Parts,
 ) -> Story {
@@ -115,7 +117,7 @@ pub fn charts(text: &Text, session: &Session, panels: Parts) -> Charts {
 pub fn charts_from_timelines(
     text: &Text,
     session: &Session,
-    timelines: &[Timeline],
+    timelines: &[Arc<Timeline>],
     options: &TimelineOptions,
 ) -> Charts {
     Charts::new(&sources(text, session, timelines), options, text)
@@ -124,12 +126,12 @@ pub fn charts_from_timelines(
 /// Cuts the result of [`timelines`] at `present`, for [`live_charts`].
 pub fn timelines_up_to(
     session: &Session,
-    timelines: &[Timeline],
+    timelines: &[Arc<Timeline>],
     present: Instant,
-) -> Vec<Timeline> {
+) -> Vec<Arc<Timeline>> {
     let sides = session.runs().zip(timelines);
     sides
-        .map(|(result, timeline)| timeline.up_to(&result.run, present))
+        .map(|(result, timeline)| Arc::new(timeline.up_to(&result.run, present)))
         .collect()
 }
 
@@ -137,7 +139,7 @@ pub fn timelines_up_to(
 pub fn live_charts(
     text: &Text,
     session: &Session,
-    timelines: &[Timeline],
+    timelines: &[Arc<Timeline>],
     options: &TimelineOptions,
 ) -> Charts {
     let sources = sources(text, session, timelines);
@@ -149,7 +151,7 @@ pub fn live_charts(
 pub fn lab_charts(
     text: &Text,
     session: &Session,
-    timelines: &[Timeline],
+    timelines: &[Arc<Timeline>],
     charts: Charts,
 ) -> Charts {
     let scenes = session.runs().flat_map(|result| result.scenes.all());
