@@ -58,12 +58,18 @@ pub fn use_size(find: impl Fn() -> Option<Element> + 'static) -> Memo<(u32, u32)
         let measured = element.clone();
         let measure = move || {
             let (width, height) = (measured.client_width(), measured.client_height());
-            size.try_set((width.unsigned_abs(), height.unsigned_abs()));
+            (width.unsigned_abs(), height.unsigned_abs())
         };
-        measure();
+        size.set(measure());
 
-        // Rendering inside the observer's callback would be reported as a resize loop.
-        SizeObserver::new(&element, move || request_animation_frame(measure.clone()))
+        // Measuring inside the observer's callback needs no further layout, but rendering there
+        // would be reported as a resize loop.
+        SizeObserver::new(&element, move || {
+            let new_size = measure();
+            request_animation_frame(move || {
+                size.try_set(new_size);
+            });
+        })
     });
     Memo::new(move |_| size.get())
 }
