@@ -7,6 +7,8 @@ use std::borrow::Cow;
 
 /// The characters other than `\n` that end a line.
 pub(super) const LINE_ENDS: [char; 4] = ['\r', '\u{85}', '\u{2028}', '\u{2029}'];
+/// Ctrl-Z, which some Windows tools append. No other ASCII character is changed.
+const END_OF_FILE: char = '\u{1a}';
 
 /// Turns every kind of line end into `\n`.
 pub fn line_ends(text: &str) -> Cow<'_, str> {
@@ -20,7 +22,7 @@ pub fn line_ends(text: &str) -> Cow<'_, str> {
 /// The ASCII character that `c` looks like, or `c` itself. `None` for an invisible character.
 pub fn character(c: char) -> Option<char> {
     Some(match c {
-        '\u{1a}'
+        END_OF_FILE
         | '\u{ad}'
         | '\u{200b}'..='\u{200f}'
         | '\u{202a}'..='\u{202e}'
@@ -54,7 +56,10 @@ pub fn is_fence(line: &str) -> bool {
 pub fn text(text: &str) -> String {
     let mut plain = String::with_capacity(text.len());
     for line in line_ends(text).lines() {
-        if !is_fence(line) {
+        let line = if is_fence(line) { "" } else { line };
+        if line.is_ascii() && !line.contains(END_OF_FILE) {
+            plain.push_str(line);
+        } else {
             plain.extend(line.chars().filter_map(character));
         }
         plain.push('\n');

@@ -1,5 +1,6 @@
 //! All output goes through this module, which escapes control characters.
 
+use std::borrow::Cow;
 use std::io::{self, BufWriter, ErrorKind, IsTerminal, Write};
 use std::time::{Duration, Instant};
 
@@ -73,7 +74,11 @@ fn write_stderr(text: &str) {
 
 /// Escapes characters that could control the terminal or reorder its text: ESC becomes `\u001b`.
 /// This is JSON's syntax, so JSON output keeps its meaning.
-fn escape(text: &str) -> String {
+fn escape(text: &str) -> Cow<'_, str> {
+    if text.bytes().all(|byte| matches!(byte, b' '..=b'~' | b'\n')) {
+        return Cow::Borrowed(text);
+    }
+
     let mut escaped = String::with_capacity(text.len());
     for c in text.chars() {
         let reorders_text = matches!(c, '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}');
@@ -83,7 +88,7 @@ fn escape(text: &str) -> String {
             escaped.push(c);
         }
     }
-    escaped
+    Cow::Owned(escaped)
 }
 
 /// Shows progress on standard error: one updating line in a terminal, an occasional line in a log.

@@ -143,14 +143,15 @@ impl Partition {
                 .enumerate()
                 .all(|(index, id)| !ids[..index].contains(id))
         };
-        let members = [self.isr.as_slice(), &self.elr].concat();
+        let are_replicas = |ids: &[u32]| ids.iter().all(|id| self.replicas.contains(id));
         !self.replicas.is_empty()
             && is_unique(&self.replicas)
-            && is_unique(&members)
-            && members
-                .iter()
-                .chain(&self.last_known_elr)
-                .all(|id| self.replicas.contains(id))
+            && is_unique(&self.isr)
+            && is_unique(&self.elr)
+            && !self.elr.iter().any(|id| self.isr.contains(id))
+            && are_replicas(&self.isr)
+            && are_replicas(&self.elr)
+            && are_replicas(&self.last_known_elr)
             && self.leader.is_none_or(|leader| self.isr.contains(&leader))
     }
 }

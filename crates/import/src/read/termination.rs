@@ -44,8 +44,14 @@ pub fn is_reported(line: &str) -> bool {
     let end = quoted.into_iter().flatten().min().unwrap_or(line.len());
     let text = line[..end].to_ascii_lowercase();
 
+    let is_punctuation = |c| {
+        matches!(
+            c,
+            '"' | '\'' | '(' | ')' | '[' | ']' | ',' | '.' | ':' | ';' | '!'
+        )
+    };
     let words = text.split_whitespace();
-    let words = words.map(|word| word.trim_matches(|c| "\"'()[],.:;!".contains(c)));
+    let words = words.map(|word| word.trim_matches(is_punctuation));
     let words: Vec<_> = words.collect();
     // One word is a name in a list, and a question reports nothing.
     if words.len() < 2 || text.trim_end().ends_with('?') {
@@ -53,7 +59,7 @@ pub fn is_reported(line: &str) -> bool {
     }
 
     // A running broker stops a fetcher whenever a partition's leader changes.
-    let is_about_node = || SUBJECTS.iter().any(|it| text.contains(it)) && !text.contains("fetcher");
+    let is_about_node = SUBJECTS.iter().any(|it| text.contains(it)) && !text.contains("fetcher");
     let says_so = |index: usize| match &words[index..] {
         // A listing's clean exit is judged by `listing`.
         ["exited", "0", ..] => false,
@@ -61,7 +67,7 @@ pub fn is_reported(line: &str) -> bool {
             !job::is_container(words[0]) && !job::is_service(words[0])
         }
         [word, ..] if PROCESS_ENDINGS.contains(word) => true,
-        rest => OTHER_ENDINGS.iter().any(|it| starts_with(rest, it)) && is_about_node(),
+        rest => is_about_node && OTHER_ENDINGS.iter().any(|it| starts_with(rest, it)),
     };
     let is_label = |word: &str| {
         NAME_LABELS.contains(&word)
