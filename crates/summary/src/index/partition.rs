@@ -1,7 +1,7 @@
 //! The controller's changes to the partition, and the elections among them.
 
 use highwater_core::kafka::event::{self, ChangeReason, Event, EventKind};
-use highwater_core::kafka::ids::{BrokerId, BrokerSet, EventId, Millis};
+use highwater_core::kafka::ids::{BrokerId, BrokerSet, EventId, LeaderEpoch, Millis};
 use highwater_core::kafka::partition::PartitionState;
 use highwater_core::sim::Run;
 
@@ -23,6 +23,8 @@ pub struct Election {
     pub event: EventId,
     pub at: Millis,
     pub winner: BrokerId,
+    /// The leader epoch that the election begins.
+    pub epoch: LeaderEpoch,
     /// The latest earlier leader. It is the winner itself if that returns after a time without a
     /// leader.
     pub predecessor: Option<BrokerId>,
@@ -49,9 +51,11 @@ impl Election {
     pub fn takeover(self, run: &Run) -> Option<&Event> {
         let mut later = run.events[self.event.0 as usize..].iter();
         let first = later.find(|event| match event.kind {
-            EventKind::BecameLeader { broker, .. } | EventKind::BrokerStopped { broker, .. } => {
-                broker == self.winner
+            // A winner whose metadata is late may first hear of an earlier election.
+            EventKind::BecameLeader { broker, epoch, .. } => {
+                broker == self.winner && epoch >= self.epoch
             }
+            EventKind::BrokerStopped { broker, .. } => broker == self.winner,
             _ => false,
         });
         first.filter(|event| matches!(event.kind, EventKind::BecameLeader { .. }))
@@ -108,6 +112,7 @@ impl PartitionChange {
             event: event.id,
             at: event.at,
             winner,
+            epoch: after.leader_epoch,
             predecessor: before.leader.or_else(last_leader),
             kind,
         });
