@@ -100,6 +100,8 @@ pub struct Answer {
     /// The condition that blocked the producer longest during the longest outage of writes. See
     /// [`ServiceOutage::blocker`].
     pub writes_blocked_by: Option<Blocker>,
+    /// Whether writes stay stopped only by min ISR, in a release whose HW advances below it.
+    pub(crate) commits_below_min_isr: bool,
     /// Whether the longest outage of writes blocked only `acks=all` sends, as shown by an ack that
     /// arrived during the outage.
     pub only_acks_all: bool,
@@ -278,6 +280,12 @@ impl Answer {
             read_durations: client_delays.longest(Service::Reads),
             rejection: write_outage.and_then(|outage| last_min_isr_rejection(facts, outage)),
             writes_blocked_by: write_outage.and_then(|outage| outage.blocker.clone()),
+            commits_below_min_isr: delays.writes.availability.endless
+                && !facts.settings().rules.hw_gated_by_min_isr
+                && matches!(
+                    facts.run.outlook().writes_blocked_by,
+                    Some(Blocker::BelowMinIsr { .. })
+                ),
             failure: common_failure(facts),
             failed: failed_writes(facts).map(record_count).sum(),
             failed_with_unknown_result: failed_writes(facts)

@@ -216,6 +216,7 @@ impl Problem {
             && after != Acks::All
             && original.verdict.unavailable.is_none()
             && original.answer().writes_blocked_by.is_some()
+            && !original.answer().commits_below_min_isr
             && causes.all(|it| !matches!(it.cause, WaitReason::SlowAck(_)))
     }
 }
