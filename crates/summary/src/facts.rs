@@ -3,8 +3,9 @@
 use highwater_core::kafka::call::Call;
 use highwater_core::kafka::cluster::Cluster;
 use highwater_core::kafka::event::Event;
-use highwater_core::kafka::ids::{EventId, Millis, SendId};
+use highwater_core::kafka::ids::{BrokerId, EventId, Millis, SendId};
 use highwater_core::kafka::map::Map;
+use highwater_core::kafka::message::Node;
 use highwater_core::kafka::partition::PartitionState;
 use highwater_core::kafka::rules::ControllerKind;
 use highwater_core::kafka::settings::{Acks, Settings};
@@ -71,6 +72,16 @@ impl<'a> Facts<'a> {
     /// it needs no replay.
     pub fn partition_at(self, at: Millis) -> &'a PartitionState {
         &self.index.at(at).partition
+    }
+
+    /// Whether broker `id` led just before `at`, or got the latest request of `client`.
+    pub fn serves(self, id: BrokerId, client: Node, at: Millis) -> bool {
+        let before = self.index.at(at.since(Millis(1)));
+        let messages = &self.run.messages;
+        let sent = &messages[..messages.partition_point(|it| it.sent_at <= at)];
+        let last_request = sent.iter().rfind(|it| it.message.from == client);
+        before.leaders.contains(id)
+            || last_request.is_some_and(|it| it.message.to == Node::Broker(id))
     }
 
     /// The events during one interval of a wait, including those that ended the interval.

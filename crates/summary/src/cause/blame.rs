@@ -142,11 +142,7 @@ fn takes_broker_from(facts: Facts<'_>, service: Service, fault: &Interval<Fault>
         return false;
     }
 
-    let before = facts.index.at(fault.start.since(Millis(1)));
-    let messages = &facts.run.messages;
-    let sent = &messages[..messages.partition_point(|it| it.sent_at <= fault.start)];
-    let last_request = sent.iter().rfind(|it| it.message.from == client);
-    before.leaders.contains(id) || last_request.is_some_and(|it| it.message.to == Node::Broker(id))
+    facts.serves(id, client, fault.start)
 }
 
 /// The faults that kept the first lost record from the ISR, and from the next leader.

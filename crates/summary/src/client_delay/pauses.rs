@@ -2,8 +2,10 @@
 //! sent. They are measured as outages of writes are, so that equal lines give equal figures.
 
 use highwater_core::kafka::ids::Millis;
+use highwater_core::kafka::message::Node;
 
 use crate::facts::{Facts, LONG_WAIT, NOTICEABLE, SHORTEST_STALL};
+use crate::index::Fault;
 use crate::interval::{FOREVER, Interval, Period, remove_overlaps, total_length, within};
 use crate::losses::Losses;
 use crate::outages::ServiceOutages;
@@ -153,12 +155,26 @@ fn start_of(
     let is_recent = |period: &Period| part.start.since(period.start) <= LONG_WAIT;
     let is_current = |period: &Period| period.contains(part.start);
     let unwritten = outages.writes.iter().map(|it| it.period).find(is_current);
-    let faults = facts.index.faults.iter().map(Interval::period);
-    let onset = unwritten.or_else(|| faults.filter(is_current).find(is_recent));
+    let faults = facts.index.faults.iter();
+    let mut faults = faults
+        .filter(|it| is_current(&it.period()) && is_recent(&it.period()))
+        .filter(|it| !is_on_unused_link(facts, it));
+    let onset = unwritten.or_else(|| faults.next().map(Interval::period));
 
     let receipts = &facts.index.read_times;
     let last_receipt = receipts[..receipts.partition_point(|at| *at <= part.start)].last();
     onset.filter(is_recent).map_or(part.start, |onset| {
         onset.start.max(last_receipt.copied().unwrap_or_default())
     })
+}
+
+/// Whether `fault` is on a client's link to a broker that did not serve it.
+fn is_on_unused_link(facts: Facts<'_>, fault: &Interval<Fault>) -> bool {
+    let Fault::Broker(id, kind) = fault.by else {
+        return false;
+    };
+    match kind.peer() {
+        Some(client @ (Node::Producer | Node::Consumer)) => !facts.serves(id, client, fault.start),
+        _ => false,
+    }
 }
