@@ -100,6 +100,15 @@ impl SummarizedRun {
             && last.leader_isr.without(leader).iter().any(is_stalled)
     }
 
+    /// Whether a follower ends up pausing for over half the lag limit. It then stays in the ISR only
+    /// if a send meets its fetch, so one ack says nothing about the next.
+    fn has_borderline_follower(&self) -> bool {
+        let lag_limit = self.run.scenario.settings.replica_lag_time_max;
+        let last = self.run.last();
+        let mut brokers = last.cluster().brokers.iter();
+        brokers.any(|it| it.fetch_delay.plus(it.fetch_delay) > lag_limit)
+    }
+
     /// Whether the script itself tested writes after its last fault, by ending with a send like
     /// those of [`Self::probe_send_step`]. Trailing checks and waits are ignored.
     fn ends_with_ordinary_send(&self) -> bool {
@@ -191,8 +200,10 @@ fn check_write_recovery(before: &SummarizedRun, after: &SummarizedRun) -> Result
         ..
     } = answer.writes;
     let endless = answer.writes.needs_repair();
-    let has_ended =
-        !endless && !answer.writes.has_ongoing_outage() && before.ends_with_ordinary_send();
+    let has_ended = !endless
+        && !answer.writes.has_ongoing_outage()
+        && before.ends_with_ordinary_send()
+        && !before.has_borderline_follower();
     if endless && is_written {
         return Err("writes are said to stay stopped, but a later send succeeds".to_owned());
     } else if ends_by_itself && !is_written {

@@ -209,7 +209,17 @@ fn check_without_later_steps(
         };
         let is_judged_alike = result.run.scenario.settings.acks == Acks::All
             || uses_acks_all(result) == uses_acks_all(&alone);
+        // Whether a stall without sends counts as an outage depends on when it ends.
+        let has_outage = |of: &RunResult| {
+            let mut outages = of.summary.outages.writes.iter();
+            outages.any(|outage| outage.period.contains(now))
+        };
+        let is_idle_stall = matches!(cause.reason, WaitReason::Followers { .. })
+            && service == Service::Writes
+            && has_outage(result)
+            && !has_outage(&alone);
         if !is_judged_alike
+            || is_idle_stall
             || (service == Service::Reads && later_steps_change_what_waits([result, &alone], now))
         {
             return Ok(());
