@@ -161,10 +161,10 @@ fn import(sh: &Shell, baseline: &Path) -> Result<()> {
         let _dir = sh.push_dir(checkout);
         cmd!(
             sh,
-            "cargo build --locked --profile fuzz --package highwater-cli --target-dir target"
+            "cargo build --locked --release --package highwater-cli --target-dir target"
         )
         .run()?;
-        Ok(checkout.join("target/fuzz/highwater"))
+        Ok(checkout.join("target/release/highwater"))
     };
 
     let budgets = [
