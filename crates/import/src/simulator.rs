@@ -21,6 +21,9 @@ use crate::scenario::{self, Outage};
 /// The producer's request and delivery timeout. It only decides how long a run waits for a write
 /// that cannot succeed.
 const WRITE_TIMEOUT: Millis = Millis(2_000);
+/// The most by which a session outlasts the heartbeat interval. A run waits until every crashed
+/// broker is fenced, so a longer session would only add idle fetches.
+const SESSION_MARGIN: Millis = Millis(500);
 
 /// Omits broker ids and replica order, so that partitions which differ only in those share a cached
 /// result.
@@ -191,6 +194,9 @@ fn variant_settings(profile: &Profile) -> Vec<Option<Settings>> {
             idempotence: false,
             request_timeout: WRITE_TIMEOUT,
             delivery_timeout: WRITE_TIMEOUT,
+            session_timeout: settings
+                .session_timeout
+                .min(settings.heartbeat_interval.plus(SESSION_MARGIN)),
             elr: settings.elr_enabled(),
             ..settings
         })
