@@ -35,11 +35,11 @@ jobs:
           path: ~/.cache/highwater/tools
           key: test-${{ matrix.part }}-tools-${{ hashFiles('Cargo.lock', 'xtask/src/tools.rs') }} # These files have the tools' versions.
           restore-keys: test-${{ matrix.part }}-tools-
-      - name: Install the toolchain and the fonts for pictures
+      - name: Install the toolchain and the fonts
         run: |
           rustup toolchain install
           sudo apt-get update
-          sudo apt-get install -y fonts-dejavu-core fonts-noto-cjk
+          sudo apt-get install -y fonts-liberation fonts-dejavu-core fonts-noto-cjk
       - uses: Swatinem/rust-cache@v2
         with:
           key: ${{ matrix.part }}

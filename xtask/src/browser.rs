@@ -20,13 +20,14 @@ const CHROMIUM: &[&str] = &[
     r"C:\Program Files\Google\Chrome\Application\chrome.exe",
 ];
 
-/// Finds or installs Chromium and the Node packages.
+/// The layout tests expect Arial's widths, which Liberation Sans has. Tests of the wider DejaVu Sans
+/// ask for it by name.
+const FONTS: &[&str] = &["fonts-liberation", "fonts-dejavu-core", "fonts-noto-cjk"];
+
+/// Finds or installs Chromium, the fonts and the Node packages.
 pub fn prepare(sh: &Shell) -> Result<()> {
-    let packages = [
-        "chromium-headless-shell",
-        "fonts-dejavu-core",
-        "fonts-noto-cjk",
-    ];
+    tools::install_debian_packages(sh, FONTS)?;
+    let packages = ["chromium-headless-shell"];
     sh.set_var(
         "HIGHWATER_CHROMIUM",
         tools::system_program(sh, "HIGHWATER_CHROMIUM", CHROMIUM, &packages)?,

@@ -163,15 +163,8 @@ pub fn system_program(
     }
 
     let find = || names.iter().find_map(|name| which::which(name).ok());
-    let is_root = || cmd!(sh, "id -u").read().is_ok_and(|id| id == "0");
-    if find().is_none() && is_root() && which::which("apt-get").is_ok() {
-        cmd!(sh, "apt-get -qq update").run()?;
-        cmd!(
-            sh,
-            "apt-get -qq install --no-install-recommends {packages...}"
-        )
-        .env("DEBIAN_FRONTEND", "noninteractive")
-        .run()?;
+    if find().is_none() {
+        install_debian_packages(sh, packages)?;
     }
 
     match find() {
@@ -181,4 +174,24 @@ pub fn system_program(
             packages.join(" ")
         ),
     }
+}
+
+/// Installs any of `packages` that is missing. Does nothing except as root on a system with APT.
+pub fn install_debian_packages(sh: &Shell, packages: &[&str]) -> Result<()> {
+    let is_root = || cmd!(sh, "id -u").read().is_ok_and(|id| id == "0");
+    let are_installed = || {
+        let status = cmd!(sh, "dpkg --status {packages...}");
+        status.ignore_stderr().read().is_ok()
+    };
+    if which::which("apt-get").is_err() || !is_root() || are_installed() {
+        return Ok(());
+    }
+
+    cmd!(sh, "apt-get -qq update").run()?;
+    Ok(cmd!(
+        sh,
+        "apt-get -qq install --no-install-recommends {packages...}"
+    )
+    .env("DEBIAN_FRONTEND", "noninteractive")
+    .run()?)
 }
