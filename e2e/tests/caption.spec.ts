@@ -9,6 +9,20 @@ const PHONE = { width: 390, height: 664 };
 
 const SAMPLE = ["first-ten-minutes", "min-isr-is-a-threshold", "eligible-leader-replicas", "leader-epochs", "unknown-outcome"];
 
+/** Whether the grade is at the top of the screen, and so keeps the lanes from scrolling up above the caption. */
+async function gradeDisplacesLanes(page: Page): Promise<boolean> {
+  const grade = page.locator(".question-graded .question-status");
+  if (!(await grade.count()) || (await lanesOverflow(page)) <= 0) return false;
+  return grade.evaluate((element) => Math.abs(element.getBoundingClientRect().top) < 6);
+}
+
+/** How many px of the lanes are below the caption's top. */
+const lanesOverflow = (page: Page) =>
+  page.evaluate(() => {
+    const edge = (selector: string, side: "top" | "bottom") => document.querySelector(selector)?.getBoundingClientRect()[side] ?? 0;
+    return edge(".lesson-picture > .lesson-lanes", "bottom") - edge(".walk-caption .walk-text", "top");
+  });
+
 /** Takes and checks every sentence of a lesson. Returns the numbers of sentences and of decision lines that it saw. */
 async function takeLesson(page: Page, path: string): Promise<{ sentences: number; lines: number }> {
   const seen = { sentences: 0, lines: 0 };
@@ -20,7 +34,8 @@ async function takeLesson(page: Page, path: string): Promise<{ sentences: number
     await link.click();
     await settle(page);
 
-    let firstPlace: unknown;
+    let firstPlace: { box: unknown; scroll: number } | undefined;
+    let awaitsLanes = false;
     while (await onward.count()) {
       // A real click would scroll the button into view.
       await onward.dispatchEvent("click");
@@ -32,6 +47,9 @@ async function takeLesson(page: Page, path: string): Promise<{ sentences: number
 
       await expectSentenceOnScreen(page);
       const place = { box: await caption(page).locator(".walk-text").boundingBox(), scroll: await page.evaluate(() => scrollY) };
+      // The page may move once, from the grade to the lanes. The caption stays where it is.
+      if (firstPlace && awaitsLanes && (await lanesOverflow(page)) <= 0) firstPlace.scroll = place.scroll;
+      awaitsLanes = await gradeDisplacesLanes(page);
       firstPlace ??= place;
       expect.soft(place, page.url()).toEqual(firstPlace);
 

@@ -129,13 +129,10 @@ fn fit_sentence(index: usize, is_first: bool) {
     if is_first || lanes > LANE_GROWTH {
         distance = distance.max(lanes);
     }
-    if is_under_reply {
-        distance = distance.min(top_of(".question-status:has(.question-wrong)"));
-    }
 
     distance = distance.max(overflow(".walk-stage") + caption);
     distance = distance.min(cluster.top() - MARGIN);
-    // The grade matters more than the cards that the sentence is not about.
+    // The grade matters more than the lanes, and than the cards that the sentence is not about.
     if is_under_reply {
         distance = distance.min(top_of(".question-status"));
     }
