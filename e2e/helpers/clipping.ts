@@ -23,6 +23,8 @@ export const clippedText = (scope: Page | FrameLocator): Promise<string[]> =>
         if (style.clipPath !== "none" || mayHideRows(box)) return;
         // In a narrow record row, a fault and its countdown displace HW and LEO, but never a part of them.
         if (box.matches(".rec-words") && parent.closest(".rec-offsets") && line.top >= edges.bottom) return;
+        // The same holds for what the leader sees, beside a stage's offsets.
+        if (box.matches(".cl-offsets") && parent.closest(".cl-badge") && line.top >= edges.bottom - 1) return;
         const name = box.getAttribute("class") ?? box.tagName;
         if (style.overflowY !== "visible" && (top < edges.top || bottom > edges.bottom)) return `cut by ${name}`;
         if (style.overflowX !== "visible" && (line.left < edges.left - 1 || line.right > edges.right + 1)) return `cut by ${name}`;

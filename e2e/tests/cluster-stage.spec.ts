@@ -49,3 +49,27 @@ test("a comparison has its buttons in the menus", async ({ page }) => {
 		second.getByRole("group", { name: "Broker 1", exact: true }),
 	).not.toContainText("crashed");
 });
+
+test("what the leader sees is whole beside the offsets, or left out", async ({
+	page,
+}) => {
+	const follower = line(page, "Broker 2").first();
+	const label = follower.getByText(/^leader sees LEO/);
+	const openStall = (seconds: number, more = "") =>
+		open(
+			page,
+			`?script=0_traffic_every_250ms_for_60s~${seconds}s_pause-fetch_2&acks=1&at=${seconds + 1}000${more}&v=1`,
+		);
+
+	await openStall(1);
+	await expect(label).toBeInViewport({ ratio: 1 });
+	const { x, width } = await box(label);
+	expect(x + width).toBeLessThan((await box(button(follower, "Resume"))).x);
+
+	for (const more of ["", "&b.acks=all"]) {
+		await openStall(31, more);
+		await expect(follower.getByText("LEO 124")).toBeInViewport({ ratio: 0.9 });
+		await expect(label).toBeAttached();
+		await expect(label).not.toBeInViewport();
+	}
+});
