@@ -29,6 +29,15 @@ test("a click on an error scrolls to its numbered line @phone", async ({ page })
   await expect(editor(page)).toHaveValue(/ kill 1\n/);
 });
 
+test("an error appears on screen as it is typed", async ({ page }) => {
+  for (const size of [{ width: 1440, height: 900 }, { width: 1366, height: 650 }]) {
+    await page.setViewportSize(size);
+    await openEditor(page);
+    await editor(page).fill("at 0ms prodcue\n");
+    await expect(button(page, /^Line 1, column 8/)).toBeInViewport({ ratio: 1 });
+  }
+});
+
 test("a pause in typing ends an undo step", async ({ page, clock }) => {
   await openEditor(page);
   await editor(page).fill("produce\n");
