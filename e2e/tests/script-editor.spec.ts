@@ -1,6 +1,6 @@
 import type { Page } from "@playwright/test";
 import { expectAccessible } from "../helpers/axe";
-import { button, editor, LAB, showTab, title } from "../helpers/lab";
+import { box, button, editor, LAB, showTab, title } from "../helpers/lab";
 import { expect, open, test } from "../helpers/page";
 
 async function openEditor(page: Page) {
@@ -29,12 +29,14 @@ test("a click on an error scrolls to its numbered line @phone", async ({ page })
   await expect(editor(page)).toHaveValue(/ kill 1\n/);
 });
 
-test("an error appears on screen as it is typed", async ({ page }) => {
+test("an error appears on screen as it is typed, and the text keeps its room", async ({ page }) => {
   for (const size of [{ width: 1440, height: 900 }, { width: 1366, height: 650 }]) {
     await page.setViewportSize(size);
     await openEditor(page);
+    const before = await box(editor(page));
     await editor(page).fill("at 0ms prodcue\n");
     await expect(button(page, /^Line 1, column 8/)).toBeInViewport({ ratio: 1 });
+    expect(await box(editor(page))).toMatchObject({ width: before.width, height: before.height });
   }
 });
 
