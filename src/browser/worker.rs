@@ -12,7 +12,7 @@ use futures::channel::mpsc;
 use futures::future::{Either, select};
 use gloo_events::EventListener;
 use gloo_timers::future::TimeoutFuture;
-use gloo_worker::{Bincode, Codec};
+use gloo_worker::{Codec, Postcard};
 use highwater_jobs::{Request, Update};
 use js_sys::{Array, Date, encode_uri_component};
 use wasm_bindgen::{JsCast, JsValue};
@@ -104,14 +104,14 @@ async fn run_in(
     });
 
     port.0.start();
-    worker.post_message_with_transfer(&Bincode::encode(request), &Array::of1(&channel.port2()))?;
+    worker.post_message_with_transfer(&Postcard::encode(request), &Array::of1(&channel.port2()))?;
     port.request_update()?;
 
     // Only a response of `None` completes the job. A closed channel or a timeout is a failure.
     while let Either::Left((Some(response), _)) =
         select(responses.next(), TimeoutFuture::new(TIMEOUT_MS)).await
     {
-        let Some(update) = Bincode::decode::<Option<Update>>(response) else {
+        let Some(update) = Postcard::decode::<Option<Update>>(response) else {
             return Ok(());
         };
         port.request_update()?;

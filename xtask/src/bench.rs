@@ -214,10 +214,9 @@ fn lighthouse(sh: &Shell) -> Result<()> {
     build::compressed(sh)?;
     let npm = tools::npm()?;
     let packages = sh.create_dir(paths::target().join("lighthouse"))?;
-    // The last version that runs on Node 20.
     cmd!(
         sh,
-        "{npm} install --no-audit --no-fund --ignore-scripts --prefix {packages} lighthouse@12.8.2"
+        "{npm} install --no-audit --no-fund --ignore-scripts --prefix {packages} lighthouse@13.9.1"
     )
     .run()?;
 

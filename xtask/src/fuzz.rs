@@ -25,7 +25,7 @@ pub struct Options {
     /// [default: one per core]
     #[arg(long)]
     threads: Option<u64>,
-    /// Fuzz a reader instead (needs cargo-fuzz and a nightly toolchain)
+    /// Fuzz a reader instead (needs cargo-fuzz)
     #[arg(long, group = "mode", value_parser = FUZZ_TARGETS.map(|(name, _)| name))]
     target: Option<String>,
     /// The number of inputs for --target
@@ -64,26 +64,19 @@ pub fn type_check_targets(sh: &Shell) -> Result<()> {
 
 fn fuzz_parser(sh: &Shell, target: &str, max_input_bytes: &str, executions: &str) -> Result<()> {
     let _dir = sh.push_dir("tools/fuzz");
-    let pin = sh.read_file("rust-toolchain.toml")?;
-    let pinned = pin
-        .lines()
-        .find_map(|line| line.strip_prefix("channel = "))
-        .context("no toolchain is pinned")?
-        .trim_matches('"');
-    let toolchain = [pinned, "nightly"]
-        .into_iter()
-        .find(|name| cmd!(sh, "rustup run {name} cargo fuzz --version").ignore_stderr().read().is_ok())
-        .with_context(|| format!("run `rustup toolchain install {pinned}` and `cargo install cargo-fuzz --locked` first"))?;
+    cmd!(sh, "cargo fuzz --version")
+        .ignore_stderr()
+        .read()
+        .context("run `cargo install cargo-fuzz --locked` first")?;
 
     sh.create_dir(format!("found/{target}"))?;
-    // Safe Rust needs no sanitizer, and branch coverage alone runs twice as fast.
+    // Safe Rust needs no sanitizer, and so no nightly compiler. Branch coverage alone runs twice as fast.
     cmd!(
         sh,
-        "rustup run {toolchain} cargo fuzz run --fuzz-dir . --sanitizer none --no-trace-compares
+        "cargo fuzz run --fuzz-dir . --sanitizer none --no-trace-compares
          {target} found/{target} corpus/{target}
          -- -runs={executions} -max_len={max_input_bytes} -timeout=20 -dict=words.dict -print_final_stats=1"
     )
-    .env_remove("CARGO")
     .run()?;
     Ok(())
 }

@@ -29,7 +29,6 @@ edition = "2024"
 highwater-core = {{ git = "{}" }}
 serde = "=1.0.220"
 serde_json = "=1.0.140"
-smallvec = "=1.13.2"
 "#,
         paths::git_url()
     );

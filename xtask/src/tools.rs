@@ -19,12 +19,8 @@ const TRUNK: Tool = Tool {
     version: "0.21.14",
     // GCC 16 rejects the libdeflate that 0.21.14 locks.
     source_version: Some("0.22.1"),
-    // This version declares Rust 1.96.1, but compiles on 1.95. It needs one of its TLS features.
-    source_options: &[
-        "--ignore-rust-version",
-        "--no-default-features",
-        "--features=rustls",
-    ],
+    // It needs one of its TLS features.
+    source_options: &["--no-default-features", "--features=rustls"],
     releases: "https://github.com/trunk-rs/trunk/releases",
     optimized: false,
 };
@@ -130,7 +126,7 @@ pub fn ensure_wasm_target(sh: &Shell) -> Result<()> {
 }
 
 pub fn npm() -> Result<PathBuf> {
-    which::which("npm").context("install Node.js 20 or newer, with npm")
+    which::which("npm").context("install Node.js 26 or newer, with npm")
 }
 
 /// Installs the packages of `folder`'s `package-lock.json` unless they are up to date.

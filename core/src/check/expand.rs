@@ -375,10 +375,9 @@ impl Expansion<'_> {
 /// epoch that any leader holds for it is outdated.
 fn registration_ends(world: &mut World, index: u8, after: &mut State) {
     after.positions[usize::from(index)] = NO_POSITION;
-    for other in 0..world.ids.len() {
-        let broker = after.brokers[other];
-        if world.view(broker).leads {
-            after.brokers[other] = world.forget(broker, index);
+    for broker in &mut after.brokers[..world.ids.len()] {
+        if world.view(*broker).leads {
+            *broker = world.forget(*broker, index);
         }
     }
 }

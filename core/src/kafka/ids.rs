@@ -108,12 +108,12 @@ impl PartitionEpoch {
 
 /// A set of brokers, kept in ascending order (ISR and ELR order means nothing in Kafka).
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct BrokerSet(SmallVec<[BrokerId; 4]>);
+pub struct BrokerSet(SmallVec<BrokerId, 4>);
 
 impl BrokerSet {
     /// The empty set.
     pub const fn new() -> BrokerSet {
-        BrokerSet(SmallVec::new_const())
+        BrokerSet(SmallVec::new())
     }
 
     /// Whether `broker` is a member.

@@ -1,15 +1,15 @@
 //! Renders SVG to PNG with resvg and the system's fonts.
 
-mod fallback;
+mod resolver;
 
-use std::collections::{BTreeSet, HashMap};
-use std::sync::{Arc, Mutex, mpsc};
+use std::collections::BTreeSet;
+use std::sync::mpsc;
 
 use resvg::tiny_skia::{Pixmap, Transform};
 use resvg::usvg::fontdb::{Database, Family, Query};
-use resvg::usvg::{FontResolver, Options, Tree};
+use resvg::usvg::{Options, Resolvers, Tree};
 
-use fallback::is_sans;
+use resolver::{Resolver, is_sans};
 
 /// The longest side of a PNG, in pixels.
 const MAX_SIDE: u32 = 16_000;
@@ -36,7 +36,7 @@ pub enum RasterError {
 
 /// A renderer that loads the system's fonts once.
 pub struct Rasterizer {
-    fonts: Arc<Database>,
+    fonts: Database,
 }
 
 impl Rasterizer {
@@ -46,18 +46,13 @@ impl Rasterizer {
         fonts.load_system_fonts();
 
         // fontconfig's first choice for a generic family may not be installed, and resvg omits text
-        // that matches no font. It tries the serif family last, whatever the text asks for.
+        // that matches no font.
         let fallback = fallback_family(&fonts).ok_or(RasterError::NoFonts)?;
         if !is_installed(&fonts, Family::SansSerif) {
             fonts.set_sans_serif_family(&fallback);
         }
-        if !is_installed(&fonts, Family::Serif) {
-            fonts.set_serif_family(&fallback);
-        }
 
-        Ok(Rasterizer {
-            fonts: Arc::new(fonts),
-        })
+        Ok(Rasterizer { fonts })
     }
 
     /// Renders an SVG of the given size as a PNG file, enlarged by `scale`.
@@ -84,32 +79,17 @@ impl Rasterizer {
     /// silently omit it.
     fn parse(&self, svg: &str) -> Result<Tree, RasterError> {
         let (report_missing, missing) = mpsc::channel();
-
-        // resvg gives the fallback only the faces that it has tried, so keep each one's request.
-        let requests = Mutex::new(HashMap::new());
-        let select = FontResolver::default_font_selector();
-        let options = Options {
-            fontdb: Arc::clone(&self.fonts),
-            font_resolver: FontResolver {
-                select_font: Box::new(|request, fonts| {
-                    let face = select(request, fonts)?;
-                    requests.lock().ok()?.insert(face, request.clone());
-                    Some(face)
-                }),
-                select_fallback: Box::new(|c, used, fonts| {
-                    let requests = requests.lock().ok()?;
-                    let font = fallback::select(fonts, requests.get(used.first()?)?, c, used);
-                    if font.is_none() && !c.is_whitespace() && !c.is_control() {
-                        report_missing.send(c).ok()?;
-                    }
-                    font
-                }),
+        let resolvers = Resolvers {
+            font: &Resolver {
+                fonts: &self.fonts,
+                missing: report_missing,
             },
-            ..Options::default()
+            ..Resolvers::default()
         };
 
         // resvg treats weights between the hundreds as normal.
-        let tree = Tree::from_str(&svg.replace("font-weight:650", "font-weight:600"), &options)?;
+        let svg = svg.replace("font-weight:650", "font-weight:600");
+        let tree = Tree::from_str(&svg, &Options::default(), &resolvers)?;
         let missing: BTreeSet<char> = missing.try_iter().collect();
         if !missing.is_empty() {
             return Err(RasterError::MissingGlyphs(

@@ -274,7 +274,7 @@ mod tests {
             let end = start.plus(Millis(random.below(12)));
             Interval {
                 start,
-                end: Some(end).filter(|_| !random.once_in(8)),
+                end: (!random.once_in(8)).then_some(end),
                 by: Blocker::LeaderDown(BrokerId(random.below(3) as u32)),
             }
         };

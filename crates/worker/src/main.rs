@@ -1,7 +1,7 @@
 //! Entry point of the web worker. It is a separate package, so that its Cargo profile can optimize
 //! for speed.
 
-use gloo_worker::{Bincode, Codec};
+use gloo_worker::{Codec, Postcard};
 use highwater_jobs::{Job, Request};
 use wasm_bindgen::prelude::*;
 
@@ -11,7 +11,7 @@ static ALLOCATOR: talc::wasm::WasmDynamicTalc = talc::wasm::new_wasm_dynamic_all
 
 fn main() {}
 
-/// A job with bincode-encoded messages. `worker_loader.js` runs it in a web worker; where workers
+/// A job with postcard-encoded messages. `worker_loader.js` runs it in a web worker; where workers
 /// are forbidden, the page runs it on its main thread.
 #[wasm_bindgen]
 pub struct EncodedJob(Job);
@@ -21,12 +21,12 @@ impl EncodedJob {
     /// Decodes a request and starts its job.
     #[wasm_bindgen(constructor)]
     pub fn new(request: JsValue) -> EncodedJob {
-        EncodedJob(Bincode::decode::<Request>(request).start())
+        EncodedJob(Postcard::decode::<Request>(request).start())
     }
 
     /// Runs the job until its next update. Returns an encoded `Option<Update>`, which is `None`
     /// once the job has finished.
     pub fn advance(&mut self) -> JsValue {
-        Bincode::encode(self.0.next())
+        Postcard::encode(self.0.next())
     }
 }

@@ -3,7 +3,7 @@
 use std::cell::RefCell;
 
 use gloo_timers::future::TimeoutFuture;
-use gloo_worker::{Bincode, Codec};
+use gloo_worker::{Codec, Postcard};
 use highwater_jobs::{Request, Update};
 use js_sys::{Object, Promise, Reflect};
 use leptos::prelude::document;
@@ -47,8 +47,8 @@ pub async fn run(
         .await
         .inspect_err(|_| LOADING.set(None))?;
 
-    let job = EncodedJob::new(Bincode::encode(request))?;
-    while let Some(update) = Bincode::decode::<Option<Update>>(job.advance()?) {
+    let job = EncodedJob::new(Postcard::encode(request))?;
+    while let Some(update) = Postcard::decode::<Option<Update>>(job.advance()?) {
         on_update(update);
         // Let the page paint and handle input.
         TimeoutFuture::new(0).await;

@@ -1,4 +1,4 @@
-//! Replays the committed fuzz corpus, which needs neither cargo-fuzz nor a nightly toolchain.
+//! Replays the committed fuzz corpus, which does not need cargo-fuzz.
 
 use std::path::Path;
 use std::{fs, io, panic};

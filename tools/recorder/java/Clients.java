@@ -110,7 +110,7 @@ final class Clients {
         for (int i = 0; i < count; i++, nextRecord++) {
             records.add(new ProducerRecord<>(TOPIC, 0, null, nextValue() + (i == 0 ? PADDING : "")));
         }
-        send(producer, id, records, result -> {});
+        send(producer, id, records, _ -> {});
     }
 
     /** Sends one record of the model's size, which the producer may batch. {@code done} gets the send's id and result. */

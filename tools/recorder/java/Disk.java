@@ -111,7 +111,7 @@ final class Disk {
     private static byte[] read(Path file) throws IOException {
         try {
             return Files.readAllBytes(file);
-        } catch (NoSuchFileException absent) {
+        } catch (NoSuchFileException _) {
             return new byte[0];
         }
     }
@@ -119,7 +119,7 @@ final class Disk {
     private static List<Path> segments(String node, String topic) throws IOException {
         try (var files = Files.list(Cluster.data(node).resolve(topic + "-0"))) {
             return files.filter(file -> file.toString().endsWith(".log")).sorted().toList();
-        } catch (NoSuchFileException absent) {
+        } catch (NoSuchFileException _) {
             return List.of();
         }
     }

@@ -100,7 +100,7 @@ final class Gate {
                 client.setTcpNoDelay(true);
                 Node.spawn(() -> pump(server, null, new Link(to, from)));
                 pump(client, first, new Link(from, to));
-            } catch (IOException refused) {
+            } catch (IOException _) {
                 close();
             }
         }
@@ -114,7 +114,7 @@ final class Gate {
                     long due = Driver.now() + latency.getOrDefault(link, defaultLatency);
                     writer.execute(() -> forward(frame, source == client, link, due));
                 }
-            } catch (IOException closed) {
+            } catch (IOException _) {
                 writer.execute(this::close);
                 writer.shutdown();
             }
@@ -131,7 +131,7 @@ final class Gate {
                 boolean lost = api == ApiKeys.PRODUCE && losses.removeIf(new String(request.array(), ISO_8859_1)::contains);
                 if (lost || cut.contains(link)) close();
                 else (isRequest ? server : client).getOutputStream().write(frame.array());
-            } catch (IOException | InterruptedException closed) {
+            } catch (IOException | InterruptedException _) {
                 close();
             }
         }
@@ -150,7 +150,7 @@ final class Gate {
         void close() {
             try (client; server) {
                 connections.remove(this);
-            } catch (IOException alreadyClosed) {
+            } catch (IOException _) {
                 // Nothing is left to release.
             }
         }

@@ -12,7 +12,7 @@ public final class Node {
         spawn(() -> {
             try {
                 System.in.readAllBytes();
-            } catch (IOException closed) {
+            } catch (IOException _) {
                 // Same meaning as the end of input.
             }
             action.run();

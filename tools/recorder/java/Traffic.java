@@ -35,7 +35,7 @@ final class Traffic implements AutoCloseable {
     }
 
     private void send() {
-        producer.send(new ProducerRecord<>(Clients.TOPIC, 0, null, "record"), (metadata, error) -> {
+        producer.send(new ProducerRecord<>(Clients.TOPIC, 0, null, "record"), (_, error) -> {
             if (error == null) acks.add();
             else failedSends.incrementAndGet();
         });
@@ -44,8 +44,8 @@ final class Traffic implements AutoCloseable {
     private void consume() {
         try (consumer) {
             consumer.assign(List.of(Clients.PARTITION));
-            while (true) consumer.poll(Duration.ofMillis(200)).forEach(record -> reads.add());
-        } catch (WakeupException stopped) {
+            while (true) consumer.poll(Duration.ofMillis(200)).forEach(_ -> reads.add());
+        } catch (WakeupException _) {
             // The measurement is over.
         }
     }

@@ -46,7 +46,7 @@ impl Runtime {
         });
         ensure!(
             missing.is_empty(),
-            "recording needs Java (JDK 17 or later) and Maven; not found on PATH: {}",
+            "recording needs Java (JDK 25 or later) and Maven; not found on PATH: {}",
             missing.join(", ")
         );
 
@@ -224,7 +224,7 @@ fn compile(jars: &str, cache: &Path) -> Result<PathBuf> {
                 .args([
                     "-J-XX:TieredStopAtLevel=1",
                     "--release",
-                    "17",
+                    "25",
                     "-proc:none",
                     "-cp",
                     jars,
@@ -233,7 +233,7 @@ fn compile(jars: &str, cache: &Path) -> Result<PathBuf> {
                 .arg(&classes)
                 .args(sources),
         )
-        .context("cannot compile the driver, which needs JDK 17 or later")?;
+        .context("cannot compile the driver, which needs JDK 25 or later")?;
         File::create(complete)?;
     }
     Ok(classes)

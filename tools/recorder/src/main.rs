@@ -15,7 +15,7 @@ use highwater_core::kafka::settings::Settings;
 use highwater_core::scenario::{self, ScriptError, names};
 use highwater_evidence::longest_ack::LongestAck;
 
-/// Runs a scenario on real Kafka and prints where the model differs. Needs a JDK (17 or later) and
+/// Runs a scenario on real Kafka and prints where the model differs. Needs a JDK (25 or later) and
 /// Maven.
 ///
 /// Exits with 0 if the model agrees, 1 if it differs, and 2 on an error.

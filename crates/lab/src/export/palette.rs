@@ -42,7 +42,9 @@ impl IndexedImage {
         }
 
         let indices = rgba
-            .chunks_exact(BYTES_PER_PIXEL)
+            .as_chunks::<BYTES_PER_PIXEL>()
+            .0
+            .iter()
             .map(|pixel| index_of_bucket[bucket_index(pixel)])
             .collect();
         IndexedImage { palette, indices }
@@ -53,7 +55,7 @@ impl IndexedImage {
 fn colours_by_frequency(rgba: &[u8]) -> Vec<Colour> {
     let mut counts = vec![0_u32; BUCKET_COUNT];
     let mut colours = Vec::new();
-    for pixel in rgba.chunks_exact(BYTES_PER_PIXEL) {
+    for pixel in rgba.as_chunks::<BYTES_PER_PIXEL>().0 {
         let count = &mut counts[bucket_index(pixel)];
         if *count == 0 {
             colours.push([pixel[0], pixel[1], pixel[2]]);
