@@ -4,6 +4,8 @@
 //! `tests/conformance` checks every row, using symmetry reduction for the large ones. The ignored
 //! tests take minutes: `cargo test --release --test model checker_golden -- --ignored`.
 
+use std::assert_matches;
+
 use highwater_core::check::{Answer, Budget, Checker, Fault, Progress, Property, Question};
 use highwater_core::kafka::cause::Rule;
 use highwater_core::kafka::event::EventKind;
@@ -153,15 +155,15 @@ fn a_search_that_was_not_ended_claims_nothing() {
     let mut stopped = Checker::new(question).expect("a question");
     let progress = stopped.advance(2_000);
     assert!(!progress.done && progress.queue > 0);
-    assert!(matches!(
+    assert_matches!(
         stopped.answer(Property::AckedDurable),
         Answer::Unknown { none_up_to } if none_up_to == progress.depth
-    ));
+    );
     // A property that was not in the question is unknown too.
-    assert!(matches!(
+    assert_matches!(
         stopped.answer(Property::LogsAgreeBelowHw),
         Answer::Unknown { .. }
-    ));
+    );
 }
 
 #[test]
@@ -186,8 +188,8 @@ fn the_fewest_faults_are_found_by_asking_for_few() {
         question.most_faults = Some(most_faults);
         checker(question).answer(Property::AckedDurable)
     };
-    assert!(matches!(answer(0), Answer::Holds { .. }));
-    assert!(matches!(answer(1), Answer::Holds { .. }));
+    assert_matches!(answer(0), Answer::Holds { .. });
+    assert_matches!(answer(1), Answer::Holds { .. });
     assert_eq!(answer(2), Answer::Violated { length: 8 });
 }
 

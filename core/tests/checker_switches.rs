@@ -2,6 +2,8 @@
 //! `checker-golden.json` names changes both the checker's result and the lab's run of the
 //! counterexample.
 
+use std::assert_matches;
+
 use highwater_core::check::{Answer, Bounds, Budget, Checker, Fault, Property, Question};
 use highwater_core::kafka::rules::{LastKnownLeader, Truncation};
 use highwater_core::kafka::settings::{Acks, Settings};
@@ -35,7 +37,7 @@ fn assert_switch(
         checker
     };
     let with = search(holds).answer(property);
-    assert!(matches!(with, Answer::Holds { .. }), "{with:?}");
+    assert_matches!(with, Answer::Holds { .. }, "{with:?}");
     let without = search(breaks);
     let found = without.found().first().expect("a violation");
     let (scenario, _) = replayed(&without, found).unwrap_or_else(|why| panic!("{why}"));

@@ -1,6 +1,8 @@
 //! Fetch from follower (KIP-392; `kafka-rules.md` 7): which replica the consumer is sent to, and
 //! what it can read there.
 
+use std::assert_matches;
+
 use highwater_core::kafka::error::KafkaError;
 use highwater_core::kafka::event::EventKind;
 use highwater_core::kafka::ids::{BrokerId, Offset};
@@ -196,14 +198,14 @@ fn before_3_3_2_a_consumer_keeps_a_replica_that_it_cannot_reach() {
     // Broker 3 stays in the ISR and in the metadata, but broker 2 is the more caught-up one.
     let cut = "at 2s slow-fetch 3 2s\nat 5s cut consumer 3\nat 6s produce";
     assert_eq!(second_read("3.3.1", cut), (300, 2));
-    assert!(matches!(second_read("3.3.2", cut), (..15, 2)));
+    assert_matches!(second_read("3.3.2", cut), (..15, 2));
 }
 
 #[test]
 fn an_old_consumer_leaves_a_dead_replica_when_the_metadata_shows_it_offline() {
     // Broker 3 leaves the ISR before it dies. With ZooKeeper, neither begins a leader epoch.
     let kill = "at 2s pause-fetch 3\nat 3s produce\nat 60s kill 3";
-    assert!(matches!(second_read("2.8", kill), (68..72, 2)));
+    assert_matches!(second_read("2.8", kill), (68..72, 2));
 }
 
 /// Observed on 3.2.3 with ZooKeeper, on six partitions of six.

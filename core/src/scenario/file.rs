@@ -89,6 +89,8 @@ fn is_recording(text: &str) -> bool {
 
 #[cfg(test)]
 mod tests {
+    use std::assert_matches;
+
     use super::*;
 
     fn wrong(text: &str) -> String {
@@ -103,7 +105,7 @@ mod tests {
         assert_eq!(text.into_script().scenario(), json.into_script().scenario());
         let recording =
             include_str!("../../cases/cluster-traces/acks-1-answers-before-copies.json");
-        assert!(matches!(read(recording), Ok(File::Trace(_))));
+        assert_matches!(read(recording), Ok(File::Trace(_)));
     }
 
     #[test]

@@ -1,5 +1,7 @@
 //! The incident steps and their library scenarios.
 
+use std::assert_matches;
+
 use crate::engine::support::*;
 use highwater_core::kafka::error::KafkaError;
 use highwater_core::kafka::event::EventKind;
@@ -60,7 +62,7 @@ fn only_a_metadata_fetch_that_timed_out_is_repeated() {
 #[test]
 fn a_frozen_broker_can_be_killed_but_not_stopped() {
     let run = run("then freeze 1 / then stop 1 / then kill 1 / then start 1");
-    assert!(matches!(run.steps[1].outcome, StepOutcome::Impossible(_)));
+    assert_matches!(run.steps[1].outcome, StepOutcome::Impossible(_));
     assert_eq!(leadership(&run), (Some(2), vec![1, 2, 3]));
 }
 

@@ -1,5 +1,7 @@
 //! Situations from bug reports and questions, with the outcomes that Kafka gives.
 
+use std::assert_matches;
+
 use crate::engine::support::*;
 use highwater_core::kafka::error::KafkaError;
 use highwater_core::kafka::event::EventKind;
@@ -235,7 +237,7 @@ fn a_restart_within_the_zookeeper_session_fails() {
         [2001]
     );
     assert!(!broker(&run, 1).is_up());
-    assert!(matches!(run.steps[2].outcome, StepOutcome::Impossible(_)));
+    assert_matches!(run.steps[2].outcome, StepOutcome::Impossible(_));
 }
 
 #[test]

@@ -1,5 +1,7 @@
 //! The simulator as a whole, on small scripts.
 
+use std::assert_matches;
+
 use highwater_core::kafka::broker::Broker;
 use highwater_core::kafka::event::{EventKind, LinkState, Outcome};
 use highwater_core::kafka::ids::{BrokerId, Millis, Offset};
@@ -306,32 +308,25 @@ fn the_chain_begins_with_the_first_fault() {
     };
 
     let lost = chain(include_str!("../../../scenarios/acknowledged-by-one.hw"));
-    assert!(
-        matches!(
-            lost[0],
-            EventKind::LinkChanged {
-                from: Node::Broker(BrokerId(2)),
-                state: LinkState::FetchPaused,
-                ..
-            }
-        ),
+    assert_matches!(
+        lost[0],
+        EventKind::LinkChanged {
+            from: Node::Broker(BrokerId(2)),
+            state: LinkState::FetchPaused,
+            ..
+        },
         "{lost:?}"
     );
-    assert!(
-        matches!(lost.last(), Some(EventKind::Truncated { .. })),
-        "{lost:?}"
-    );
+    assert_matches!(lost.last(), Some(EventKind::Truncated { .. }), "{lost:?}");
 
     let twice = chain(include_str!("../../../scenarios/input-lost-response.hw"));
-    assert!(
-        matches!(
-            twice[..],
-            [
-                EventKind::Appended { .. },
-                EventKind::MessageLost { .. },
-                EventKind::Appended { .. }
-            ]
-        ),
+    assert_matches!(
+        twice[..],
+        [
+            EventKind::Appended { .. },
+            EventKind::MessageLost { .. },
+            EventKind::Appended { .. }
+        ],
         "{twice:?}"
     );
 

@@ -1,5 +1,7 @@
 //! The answers of the data-loss checks, and the page's query parameters.
 
+use std::assert_matches;
+
 use highwater_checker::{
     Failure, LossChecks, LossReport, Outcome, Search, SettingOverrides, SharedSearches,
 };
@@ -101,11 +103,8 @@ fn a_vacuous_or_unfinished_search_is_not_called_safe() {
         Some(Outcome::NothingAcknowledged)
     );
     assert_eq!(search("acks=0", u64::MAX), Outcome::NothingAcknowledged);
-    assert!(matches!(search("records=3", 1), Outcome::Unknown(_)));
-    assert!(matches!(
-        search("kafka.version=2.8", 1),
-        Outcome::Unsupported(_)
-    ));
+    assert_matches!(search("records=3", 1), Outcome::Unknown(_));
+    assert_matches!(search("kafka.version=2.8", 1), Outcome::Unsupported(_));
 }
 
 fn search(parameters: &str, max_states: u64) -> Outcome {
@@ -122,14 +121,12 @@ fn search(parameters: &str, max_states: u64) -> Outcome {
 #[test]
 fn a_leader_keeps_working_after_its_shrink_starts_a_new_epoch() {
     let outcome = search("version=3.5&faults=power=1&epochs=6", u64::MAX);
-    assert!(
-        matches!(
-            outcome,
-            Outcome::Violated {
-                script: Some(_),
-                ..
-            }
-        ),
+    assert_matches!(
+        outcome,
+        Outcome::Violated {
+            script: Some(_),
+            ..
+        },
         "{outcome:?}"
     );
 }
@@ -137,13 +134,13 @@ fn a_leader_keeps_working_after_its_shrink_starts_a_new_epoch() {
 #[test]
 fn released_parameters_keep_their_meaning() {
     let link = "min.insync.replicas=1&eligible.leader.replicas=true&faults=power=1&rule.higher.epoch.batches.skipped=false";
-    assert!(matches!(
+    assert_matches!(
         search(link, u64::MAX),
         Outcome::Violated {
             events: 5,
             script: Some(_)
         }
-    ));
+    );
     assert_eq!(
         search(
             "acks=1&faults=&records=1&epochs=2&property=ackeddurable",

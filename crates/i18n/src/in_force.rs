@@ -76,6 +76,8 @@ fn every_call_has_acks(scenario: &Scenario) -> bool {
 
 #[cfg(test)]
 mod tests {
+    use std::assert_matches;
+
     use super::*;
     use highwater_core::scenario::{names, parse};
     use highwater_core::sim;
@@ -101,7 +103,7 @@ mod tests {
             ])
         };
         assert_eq!(with("3"), Vec::<String>::new());
-        assert!(matches!(&with("0")[..], [one] if one.contains("enable.idempotence")));
+        assert_matches!(&with("0")[..], [one] if one.contains("enable.idempotence"));
         let old = said(&[("version", "3.7"), ("elr", "true")]);
         assert!(
             old.iter().any(|sentence| sentence.contains("3.7")),

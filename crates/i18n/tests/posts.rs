@@ -1,5 +1,7 @@
 //! Worked examples from public posts, typed in with their own numbers, and other start sections.
 
+use std::assert_matches;
+
 use highwater_core::kafka::event::EventKind;
 use highwater_core::kafka::ids::Offset;
 use highwater_core::scenario::Script;
@@ -176,10 +178,7 @@ fn a_restart_truncates_to_the_hw_only_before_0_11() {
             EventKind::Truncated { .. } | EventKind::BrokerStopped { .. }
         )
     });
-    assert!(matches!(
-        first.unwrap().kind,
-        EventKind::BrokerStopped { .. }
-    ));
+    assert_matches!(first.unwrap().kind, EventKind::BrokerStopped { .. });
 
     post("truncate-to-hw", &[("version", "0.11")]).says(&["Data: nothing lost"]);
 }

@@ -179,6 +179,8 @@ fn open_strictly(bytes: &[u8], text: &str) -> Result<Command, OpenError> {
 
 #[cfg(test)]
 mod tests {
+    use std::assert_matches;
+
     use highwater_core::scenario::check::MAX_STEPS;
     use highwater_core::scenario::{parse, print, to_json};
 
@@ -255,7 +257,7 @@ mod tests {
     #[test]
     fn an_invalid_script_opens_from_a_file_but_not_from_a_paste() {
         assert_eq!(opened(b"at 0ms kil 1").errors().len(), 1);
-        assert!(matches!(pasted("at 0ms kil 1"), Err(OpenError::Invalid(_))));
+        assert_matches!(pasted("at 0ms kil 1"), Err(OpenError::Invalid(_)));
     }
 
     #[test]
@@ -289,17 +291,17 @@ mod tests {
 
     #[test]
     fn unusable_files_are_rejected_with_their_cause() {
-        assert!(matches!(file(b"abc\xff"), Err(OpenError::Invalid(_))));
-        assert!(matches!(file(b"k\0i\0l\0l\0"), Err(OpenError::Invalid(_))));
+        assert_matches!(file(b"abc\xff"), Err(OpenError::Invalid(_)));
+        assert_matches!(file(b"k\0i\0l\0l\0"), Err(OpenError::Invalid(_)));
         assert_eq!(
             opened("title \u{fffd}".as_bytes()).scenario().title,
             "\u{fffd}"
         );
         assert_eq!(file(b"<svg></svg>"), Err(OpenError::PlainPicture));
-        assert!(matches!(
+        assert_matches!(
             file(&vec![b' '; scenario_file::MAX_BYTES + 1]),
             Err(OpenError::TooLarge { .. })
-        ));
+        );
         let error = file(br#"{"steps":[{"at":"0ms","do":"kil"}]}"#).unwrap_err();
         let message = error.message(&Text::english(), "mine.json");
         assert!(
@@ -311,10 +313,7 @@ mod tests {
     #[test]
     fn a_script_over_the_step_limit_never_runs_in_part() {
         let script = "after 1ms check\n".repeat(MAX_STEPS + 1);
-        assert!(matches!(
-            file(script.as_bytes()),
-            Err(OpenError::Invalid(_))
-        ));
+        assert_matches!(file(script.as_bytes()), Err(OpenError::Invalid(_)));
         let mut session = Session::default();
         session.apply(Command::OpenText(script));
         assert!(exceeds_step_limit(session.errors()));

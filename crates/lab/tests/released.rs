@@ -2,6 +2,7 @@
 //! each release.
 #![allow(clippy::unwrap_used)]
 
+use std::assert_matches;
 use std::ops::RangeInclusive;
 use std::path::Path;
 
@@ -355,10 +356,7 @@ fn links_of_653ca528_keep_their_outcome() {
     let own = link(R653CA528, "a figure's own link");
     let (retried, options) = Session::of_widget(&fragment::widget_query(own).unwrap());
     assert_eq!(options.mistakes, []);
-    assert!(matches!(
-        retried.result().answer().data,
-        Data::Duplicated(..)
-    ));
+    assert_matches!(retried.result().answer().data, Data::Duplicated(..));
     assert_eq!(attribute(&options, "heading"), "A lost ack and a retry");
     assert_eq!(attribute(&options, "caption"), "One broker");
 
@@ -398,10 +396,7 @@ fn links_of_13d9045a_keep_their_outcome() {
 
     let (retried, options) = open_listed(R13D9045A, "a textbook figure");
     assert_eq!(attribute(&options, "show"), "messages");
-    assert!(matches!(
-        retried.result().answer().data,
-        Data::Duplicated(..)
-    ));
+    assert_matches!(retried.result().answer().data, Data::Duplicated(..));
 }
 
 #[test]

@@ -1,5 +1,7 @@
 //! The log's properties on generated histories, and the rules that Kafka's own cases leave open.
 
+use std::assert_matches;
+
 use proptest::prelude::*;
 
 use super::*;
@@ -24,7 +26,7 @@ fn log_of(batches: &[(u64, u32)]) -> Log {
     for (count, epoch) in batches {
         let first = log.leo().0 + 1;
         let appended = log.append_leader(*count, LeaderEpoch(*epoch), None, records(first));
-        assert!(matches!(appended, Ok(Appended::Batch(_))));
+        assert_matches!(appended, Ok(Appended::Batch(_)));
     }
     log
 }
@@ -88,7 +90,7 @@ fn a_new_leader_recognises_a_retry_that_it_replicated() {
     // Once the batch is cut away the retry is no duplicate, and from an unknown producer any
     // sequence is taken.
     assert!(follower.truncate_to(Offset(0)));
-    assert!(matches!(retry(&mut follower), Ok(Appended::Batch(_))));
+    assert_matches!(retry(&mut follower), Ok(Appended::Batch(_)));
 }
 
 #[test]
@@ -125,7 +127,7 @@ fn an_aborted_transaction_is_stable_once_the_hw_passes_its_marker() {
         Some(data),
         Payload::Marker { commit: false },
     );
-    assert!(matches!(marker, Ok(Appended::Batch(batch)) if batch.count == 1));
+    assert_matches!(marker, Ok(Appended::Batch(batch)) if batch.count == 1);
     assert_eq!(log.lso(), Offset(0));
     // The HW at the marker is not past it.
     log.set_hw(Offset(2));

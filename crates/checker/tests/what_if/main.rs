@@ -4,6 +4,8 @@ mod advice;
 mod properties;
 mod words;
 
+use std::assert_matches;
+
 use highwater_checker::what_if::text::RowText;
 use highwater_checker::what_if::{
     self, AdviceGoal, Incident, LaggingOutcome, RowChange, SimulatedRun, WhatIf, WhatIfReport,
@@ -119,10 +121,7 @@ fn the_worst_zone_need_not_hold_the_first_replica() {
 fn lagging_followers_lose_a_record_under_weak_settings() {
     for weak in ["unclean=true", "acks=1 min.isr=1 unclean=true"] {
         let (row, _) = row(Incident::Zone, &format!("{TWO_AND_ONE} {weak}"));
-        assert!(
-            matches!(row.lagging, Some(LaggingOutcome::Lost(_))),
-            "{weak}"
-        );
+        assert_matches!(row.lagging, Some(LaggingOutcome::Lost(_)), "{weak}");
     }
 }
 

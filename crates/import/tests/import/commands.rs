@@ -1,5 +1,7 @@
 //! A typed command that is not known to be harmless rules out "safe", wherever it is.
 
+use std::assert_matches;
+
 use highwater_import::{ImportAnswer, Reason, assess_shutdown};
 use proptest::prelude::*;
 use proptest::sample::{Index, select, subsequence};
@@ -258,10 +260,7 @@ fn no_start_cancels_a_kill() {
         let stop = assess_shutdown(&report, &[2]).assessment;
 
         for reasons in [report.assessment.reasons, stop.reasons] {
-            assert!(
-                matches!(reasons[..], [Reason::Changed(_)]),
-                "{commands}: {reasons:?}"
-            );
+            assert_matches!(reasons[..], [Reason::Changed(_)], "{commands}: {reasons:?}");
         }
     }
 }

@@ -1,5 +1,7 @@
 //! Listings of containers, pods and services beside a description of the partitions.
 
+use std::assert_matches;
+
 use highwater_import::{Reason, assess_shutdown};
 
 use crate::cases::{check, read};
@@ -242,8 +244,7 @@ fn the_answer_names_the_line_of_the_server() {
         let reasons = assess_shutdown(&import(&read(file)), &[2])
             .assessment
             .reasons;
-        assert!(
-            matches!(reasons[..], [Reason::UnnamedOutage(at)] if at.line == line),
+        assert_matches!(reasons[..], [Reason::UnnamedOutage(at)] if at.line == line,
             "{file}: {reasons:?}"
         );
     }

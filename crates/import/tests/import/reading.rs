@@ -1,5 +1,7 @@
 //! Tests of the partitions and settings that are read from each format.
 
+use std::assert_matches;
+
 use highwater_core::kafka::release::Release;
 use highwater_import::{
     ImportError, InputLimit, MAX_BYTES, Origin, Outage, Problem, looks_like_kafka_text, samples,
@@ -44,8 +46,7 @@ fn an_unfinished_escape_code_hides_no_line() {
         let report = import(&format!("{code}\nacks=\u{1b}[1;31m1\u{1b}[m\u{1b}[K\n"));
         let acks = report.settings.iter().find(|row| row.name == "acks");
         let origin = acks.map(|row| (row.value.as_str(), row.origin));
-        assert!(
-            matches!(origin, Some(("1", Origin::Read(at))) if at.line == 2),
+        assert_matches!(origin, Some(("1", Origin::Read(at))) if at.line == 2,
             "{code:?}"
         );
     }
@@ -244,7 +245,7 @@ fn values_and_problems_carry_their_line() {
         .iter()
         .find(|row| row.name == "acks")
         .expect("a row");
-    assert!(matches!(acks.origin, Origin::Read(at) if at.line == 7));
+    assert_matches!(acks.origin, Origin::Read(at) if at.line == 7);
     let problems: Vec<_> = report
         .problems
         .into_iter()
@@ -310,8 +311,9 @@ fn utf16_without_its_mark_is_rejected_for_its_encoding() {
         .flat_map(|c| [c, '\0'])
         .collect();
     let result = try_import(&text, &[]);
-    assert!(
-        matches!(result, Err(ImportError::Invalid(_, _, Problem::Encoding))),
+    assert_matches!(
+        result,
+        Err(ImportError::Invalid(_, _, Problem::Encoding)),
         "{result:?}"
     );
 }

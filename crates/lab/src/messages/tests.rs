@@ -1,3 +1,4 @@
+use std::assert_matches;
 use std::collections::BTreeSet;
 use std::iter::successors;
 
@@ -99,7 +100,7 @@ fn a_produce_request_has_a_response_and_effects() {
         "{line}"
     );
     let response = counterpart(&run, request.id).expect("a response");
-    assert!(matches!(response.message.body, Body::ProduceResponse(_)));
+    assert_matches!(response.message.body, Body::ProduceResponse(_));
     assert_eq!(
         counterpart(&run, response.id).map(|record| record.id),
         Some(request.id)

@@ -30,6 +30,8 @@ mod traffic;
 mod waits;
 mod zones;
 
+use std::assert_matches;
+
 use highwater_core::kafka::ids::{BrokerId, Millis};
 use highwater_core::kafka::settings::Acks;
 use highwater_core::scenario::value::{Action, Scenario};
@@ -144,16 +146,12 @@ fn a_setting_that_cannot_be_is_refused_with_its_reason_and_changes_nothing() {
     let mut session = Session::default();
     let before = session.undo_point();
     session.apply(set("retries", "many"));
-    assert!(
-        matches!(session.error(), Some(CommandError::Setting { name, .. }) if name == "retries")
+    assert_matches!(session.error(), Some(CommandError::Setting { name, .. }) if name == "retries"
     );
     assert_eq!(session.undo_point(), before);
     assert!(!session.can_undo());
     session.apply(set("no.such.setting", "1"));
-    assert!(matches!(
-        session.error(),
-        Some(CommandError::Setting { .. })
-    ));
+    assert_matches!(session.error(), Some(CommandError::Setting { .. }));
     session.apply(set("retries", "2"));
     assert_eq!(session.error(), None);
 }
@@ -217,7 +215,7 @@ fn an_action_that_would_make_the_script_invalid_is_rejected() {
     let mut session = open("at 5ms produce\n");
     let before = session.undo_point();
     session.apply(Command::Act(Action::Kill(BrokerId(9))));
-    assert!(matches!(session.error(), Some(CommandError::Step(_))));
+    assert_matches!(session.error(), Some(CommandError::Step(_)));
     assert_eq!(session.undo_point(), before);
 }
 
@@ -235,7 +233,7 @@ fn loading_another_scenario_can_be_undone() {
         id: "x".into(),
         file: "nonsense".into(),
     });
-    assert!(matches!(session.error(), Some(CommandError::Recording(_))));
+    assert_matches!(session.error(), Some(CommandError::Recording(_)));
     assert_eq!(session.undo_point(), mine);
 }
 

@@ -1,5 +1,7 @@
 //! Published URLs, step numbers and saved progress keep their meaning.
 
+use std::assert_matches;
+
 use highwater_i18n::Text;
 use highwater_lab::question::Response;
 use highwater_lessons::address::Address;
@@ -89,7 +91,7 @@ fn progress_of_bd2b9009_opens_whole() {
     for (number, step) in (1..=3).zip(&lesson(DEAD_MACHINE).steps) {
         let question = &step.prediction.as_ref().unwrap().question;
         let response = progress.response(DEAD_MACHINE, number, question);
-        assert!(matches!(response, Some(Response::Picked(picks)) if picks == [0]));
+        assert_matches!(response, Some(Response::Picked(picks)) if picks == [0]);
     }
 }
 
@@ -106,7 +108,7 @@ fn progress_of_5091a75d_opens_whole() {
         .unwrap()
         .question;
     let response = progress.response(LESSON, 1, question);
-    assert!(matches!(response, Some(Response::Picked(picks)) if question.is_correct(&picks)));
+    assert_matches!(response, Some(Response::Picked(picks)) if question.is_correct(&picks));
 }
 
 #[test]

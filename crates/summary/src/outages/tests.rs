@@ -1,3 +1,5 @@
+use std::assert_matches;
+
 use highwater_core::kafka::settings::Acks;
 use highwater_core::scenario::parse;
 use highwater_core::sim::{self, Run, Verdict};
@@ -87,10 +89,7 @@ fn too_few_replicas_stop_writes_for_good_but_not_reads() {
         outages("set min.insync.replicas=2 / at 1s stop 2 / then stop 3 / then produce");
     let outage = only(&outages.writes);
     assert!(outage.endless && outage.period.end.is_none());
-    assert!(matches!(
-        outage.causes[0].cause,
-        WaitReason::SmallIsr { min: 2, .. }
-    ));
+    assert_matches!(outage.causes[0].cause, WaitReason::SmallIsr { min: 2, .. });
     assert_eq!(outages.reads, []);
 }
 

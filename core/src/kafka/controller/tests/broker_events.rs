@@ -1,6 +1,8 @@
 //! Tests registrations, sessions, heartbeats, controlled shutdown, one image per action, and cause
 //! chains.
 
+use std::assert_matches;
+
 use super::*;
 use crate::kafka::cause::{Quantity, Value};
 use crate::kafka::error::KafkaError;
@@ -21,13 +23,13 @@ fn a_fence_is_one_image_and_its_events_chain() {
     let [(fenced, _), (changed, cause)] = &lab.record.events[..] else {
         panic!("{:?}", lab.record.events);
     };
-    assert!(matches!(
+    assert_matches!(
         fenced,
         EventKind::BrokerFenced {
             broker: ONE,
             session_expired: true
         }
-    ));
+    );
     let EventKind::PartitionChanged { reason, after, .. } = changed else {
         panic!("{changed:?}");
     };
@@ -90,10 +92,10 @@ fn a_second_incarnation_is_refused_while_the_session_is_valid() {
     let mut lab = Lab::new();
     let refused = lab.register(TWO, 1, None);
     assert_eq!(refused, Err(KafkaError::DuplicateBrokerRegistration));
-    assert!(matches!(
+    assert_matches!(
         lab.record.events[..],
         [(EventKind::RegistrationRefused { broker: TWO, .. }, _)]
-    ));
+    );
     lab.now = lab.settings.session_timeout.plus(Millis(1));
     assert!(lab.register(TWO, 1, None).is_ok());
     assert_eq!(lab.isr(), "1,3", "it leaves the ISR when it registers anew");

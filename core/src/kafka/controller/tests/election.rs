@@ -1,5 +1,7 @@
 //! Tests configs, requested and periodic elections, and differences between versions.
 
+use std::assert_matches;
+
 use super::*;
 use crate::kafka::cause::Quantity;
 use crate::kafka::error::KafkaError;
@@ -149,18 +151,15 @@ fn only_a_changed_min_isr_clears_the_elr() {
     assert_eq!(lab.set(ConfigChange::MinInsyncReplicas(1)), Ok(()));
     assert_eq!((lab.elr().as_str(), lab.isr().as_str()), ("", "1"));
     let (kind, cause) = lab.record.events.last().expect("an event");
-    assert!(matches!(
+    assert_matches!(
         kind,
         EventKind::PartitionChanged {
             reason: ChangeReason::ElrCleared,
             ..
         }
-    ));
+    );
     let trigger = cause.trigger.expect("the config").0 as usize;
-    assert!(matches!(
-        lab.record.events[trigger].0,
-        EventKind::ConfigSet { .. }
-    ));
+    assert_matches!(lab.record.events[trigger].0, EventKind::ConfigSet { .. });
 }
 
 #[test]
@@ -170,10 +169,7 @@ fn a_fenced_member_is_refused_and_the_cause_says_who() {
     let result = lab.propose(&[ONE, TWO, THREE]);
     assert_eq!(result, Err(KafkaError::IneligibleReplica));
     let (kind, cause) = lab.record.events.last().expect("an event");
-    assert!(matches!(
-        kind,
-        EventKind::AlterPartitionRefused { broker: ONE, .. }
-    ));
+    assert_matches!(kind, EventKind::AlterPartitionRefused { broker: ONE, .. });
     assert_eq!(cause.rule, Rule::IneligibleReplica);
     assert!(cause.value(Quantity::Fenced(THREE)).is_some());
     assert_eq!(lab.propose(&[TWO]), Err(KafkaError::InvalidRequest));

@@ -1,5 +1,7 @@
 //! What the three charts say about typical incidents under traffic.
 
+use std::assert_matches;
+
 use highwater_core::kafka::ids::BrokerId;
 
 use super::*;
@@ -107,10 +109,7 @@ fn a_follower_that_is_shut_down_falls_behind_and_delays_nobody() {
     );
     assert_eq!(lane(&charts, 3)[1], "shut down");
     assert_eq!(numbers(&charts, 3), ["38 not copied", "HW 1 behind"]);
-    assert!(matches!(
-        charts.labels(Side::A, Panel::Acks),
-        [Label::Prompt(..)]
-    ));
+    assert_matches!(charts.labels(Side::A, Panel::Acks), [Label::Prompt(..)]);
 }
 
 #[test]
@@ -278,7 +277,7 @@ fn a_stale_leader_blocks_the_hw_of_its_successor() {
         .unwrap();
 
     let segment = stale.segment_at(wait.from).unwrap();
-    assert!(matches!(segment.state, State::Broker(own) if own.blocks_hw));
+    assert_matches!(segment.state, State::Broker(own) if own.blocks_hw);
     assert!(
         segment
             .facts
@@ -426,9 +425,6 @@ fn a_start_sections_waiting_records_are_named_by_their_offsets() {
 #[test]
 fn a_shaded_outage_has_no_second_duration() {
     let charts = incident("", "at 10s cut consumer 1 / at 25s heal-all");
-    assert!(matches!(
-        charts.labels(Side::A, Panel::Visibility),
-        [Label::Delay(_)]
-    ));
+    assert_matches!(charts.labels(Side::A, Panel::Visibility), [Label::Delay(_)]);
     assert_eq!(labels(&charts, Panel::Visibility).len(), 1);
 }

@@ -1,5 +1,7 @@
 //! The two series in a follower's lane, and the words around them.
 
+use std::assert_matches;
+
 use highwater_core::kafka::ids::BrokerId;
 
 use super::incidents::{incident, lane, numbers};
@@ -27,10 +29,7 @@ fn on_the_front_page_a_leader_lacks_the_acked_records_that_it_had_not_copied() {
             let Some(lack) = lack else { continue };
 
             let label = &strip.lag_labels[0];
-            assert!(
-                matches!(label.place, LagPlace::NotCopied { .. }),
-                "{toggles}"
-            );
+            assert_matches!(label.place, LagPlace::NotCopied { .. }, "{toggles}");
             assert_eq!(label.records, lack.records, "{toggles}");
             assert!(draws(&charts.svg(Side::A, 1_100), &label.text), "{toggles}");
             compared += 1;

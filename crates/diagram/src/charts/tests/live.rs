@@ -1,5 +1,7 @@
 //! The frames of live play.
 
+use std::assert_matches;
+
 use highwater_core::sim::Instant;
 use proptest::prelude::*;
 use proptest::sample::select;
@@ -153,8 +155,8 @@ fn a_follower_does_not_hold_the_hw_during_a_failover() {
 fn the_backlog_grows_and_gets_a_label_after_a_second() {
     let finished = Finished::of(FRONT_PAGE);
     let first_label = |ms| frame(&[&finished], ms).labels(Side::A, Panel::Acks)[0];
-    assert!(matches!(first_label(10_000), Label::Prompt(..)));
-    assert!(matches!(first_label(10_400), Label::Delay(_)));
+    assert_matches!(first_label(10_000), Label::Prompt(..));
+    assert_matches!(first_label(10_400), Label::Delay(_));
     assert_eq!(
         [10_500, 20_000].map(first_label),
         [Label::Waiting(3), Label::Waiting(22)]

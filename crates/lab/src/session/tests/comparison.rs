@@ -1,5 +1,7 @@
 //! A and B: what makes a B, what it follows, and that all of it can be taken back.
 
+use std::assert_matches;
+
 use highwater_core::kafka::settings::Acks;
 use highwater_core::sim::compare::{Kind, Subject};
 use highwater_diagram::side::Side;
@@ -39,7 +41,7 @@ fn one_value_makes_a_b_and_the_first_difference_is_an_outcome() {
     );
     // m1 and m2 are answered ok in both, later in B: that is no difference in outcome.
     let first = compared.comparison.first().unwrap();
-    assert!(matches!(first.subject, Subject::Answer { send, .. } if send.0 == 2));
+    assert_matches!(first.subject, Subject::Answer { send, .. } if send.0 == 2);
     let timings = compared.comparison.differences.iter();
     assert!(timings.filter(|d| d.kind != Kind::Outcome).count() >= 2);
     session.apply(Command::FirstDifference);
@@ -125,7 +127,7 @@ fn changing_swapping_and_closing_can_be_undone_and_done_again() {
 fn what_cannot_be_is_refused_and_changes_nothing() {
     let mut session = Session::default();
     session.apply(with("acks", "7"));
-    assert!(matches!(session.error(), Some(CommandError::Setting { name, .. }) if name == "acks"));
+    assert_matches!(session.error(), Some(CommandError::Setting { name, .. }) if name == "acks");
     assert!(session.compared().is_none() && !session.can_undo());
     for command in [Command::Swap, Command::CloseB, Command::NextDifference] {
         session.apply(command);
@@ -213,11 +215,9 @@ fn a_new_comparison_forgets_the_earlier_b() {
 fn elr_without_effect_on_an_old_release_is_blamed_on_the_release() {
     let mut session = Session::from_link("?script=0_produce&version=0.10&v=1");
     session.apply(with("elr", "off"));
-    assert!(
-        matches!(
+    assert_matches!(
             &session.reply.remark,
-            Some(ChangeRemark::NoEffect(it)) if it.reason == Key::NoEffectNoElr
-        ),
+            Some(ChangeRemark::NoEffect(it)) if it.reason == Key::NoEffectNoElr,
         "{:?}",
         session.reply.remark
     );

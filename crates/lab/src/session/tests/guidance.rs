@@ -1,5 +1,7 @@
 //! The front page, scenario names, and the explanations of the toggles.
 
+use std::assert_matches;
+
 use highwater_i18n::{Key, Text, prevention};
 use highwater_summary::Part;
 use highwater_summary::prevention::Prevention;
@@ -185,8 +187,7 @@ fn a_remedy_edits_a_config_step_and_keeps_the_other_lines() {
             .text
             .ends_with("# Too high\nthen config min.insync.replicas=1\nthen produce\n")
     );
-    assert!(
-        matches!(&session.reply().remark, Some(ChangeRemark::Prevented(_, costs)) if *costs == remedy.costs)
+    assert_matches!(&session.reply().remark, Some(ChangeRemark::Prevented(_, costs)) if *costs == remedy.costs
     );
     session.apply(Command::Undo);
     assert_eq!(&*session.text, text);
