@@ -146,7 +146,9 @@ fn a_setting_that_cannot_be_is_refused_with_its_reason_and_changes_nothing() {
     let mut session = Session::default();
     let before = session.undo_point();
     session.apply(set("retries", "many"));
-    assert_matches!(session.error(), Some(CommandError::Setting { name, .. }) if name == "retries"
+    assert_matches!(
+        session.error(),
+        Some(CommandError::Setting { name, .. }) if name == "retries"
     );
     assert_eq!(session.undo_point(), before);
     assert!(!session.can_undo());

@@ -187,7 +187,9 @@ fn a_remedy_edits_a_config_step_and_keeps_the_other_lines() {
             .text
             .ends_with("# Too high\nthen config min.insync.replicas=1\nthen produce\n")
     );
-    assert_matches!(&session.reply().remark, Some(ChangeRemark::Prevented(_, costs)) if *costs == remedy.costs
+    assert_matches!(
+        &session.reply().remark,
+        Some(ChangeRemark::Prevented(_, costs)) if *costs == remedy.costs
     );
     session.apply(Command::Undo);
     assert_eq!(&*session.text, text);
