@@ -40,6 +40,18 @@ test("an error appears on screen as it is typed, and the text keeps its room", a
   }
 });
 
+test("the text and its first error fit above a keyboard @mobile", async ({ page }) => {
+  const KEYBOARD_HEIGHT = 300;
+  for (const height of [664, 844]) {
+    await page.setViewportSize({ width: 390, height });
+    await openEditor(page);
+    await editor(page).fill("at 0ms prodcue\n");
+    const error = await box(button(page, /^Line 1, column 8/));
+    const text = await box(editor(page));
+    expect(error.y + error.height - text.y).toBeLessThan(height - KEYBOARD_HEIGHT);
+  }
+});
+
 test("a pause in typing ends an undo step", async ({ page, clock }) => {
   await openEditor(page);
   await editor(page).fill("produce\n");
