@@ -114,13 +114,17 @@ fn has_fault(status: &ClusterStatus, broker: BrokerId) -> bool {
 fn count_missed(leader: &Log, follower: &Log) -> u64 {
     let missed = |batch: &Batch| {
         let mut offset = batch.base.max(leader.log_start()).max(follower.log_start());
+        let mut differing = 0;
         while offset < batch.end()
             && let Some(copy) = follower.batch_at(offset)
-            && copy.has_same_record_at(batch, offset)
         {
-            offset = copy.end();
+            let end = copy.end().min(batch.end());
+            if !copy.has_same_record_at(batch, offset) {
+                differing += end.0 - offset.0;
+            }
+            offset = end;
         }
-        batch.end().0.saturating_sub(offset.0)
+        differing + batch.end().0.saturating_sub(offset.0)
     };
 
     let batches = leader.batches().iter();
