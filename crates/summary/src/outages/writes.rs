@@ -3,7 +3,8 @@
 //! A partition outage is only one cause. A follower can block every ack while the partition has a
 //! leader, and a producer can wait for an unresponsive broker long after it was replaced as leader.
 
-use highwater_core::kafka::ids::{BrokerSet, Millis};
+use highwater_core::kafka::event::{Event, EventKind, Outcome};
+use highwater_core::kafka::ids::{BrokerSet, Millis, SendId};
 use highwater_core::kafka::message::Node;
 use highwater_core::kafka::settings::{Acks, FetchMode};
 use highwater_core::sim::impact::{Blocker, Delivery, Write};
@@ -17,11 +18,9 @@ use crate::interval::{
 };
 
 pub fn find_outages(facts: Facts<'_>) -> Vec<ServiceOutage> {
-    let waits_for_isr = facts.uses_acks_all();
-    let calls = facts.calls();
-    let is_relevant =
-        |write: &&Write| !waits_for_isr || calls[write.send.0 as usize].acks == Acks::All;
-    let writes: Vec<&Write> = facts.impact.writes.iter().filter(is_relevant).collect();
+    let counts = counts_for_outages(facts);
+    let writes = facts.impact.writes.iter();
+    let writes: Vec<&Write> = writes.filter(|write| counts(write.send)).collect();
     let sends: Vec<Period> = writes
         .iter()
         .map(|write| send_period(facts, write))
@@ -50,6 +49,13 @@ pub fn find_outages(facts: Facts<'_>) -> Vec<ServiceOutage> {
     outages
 }
 
+/// Tells whether a send counts. In a run that uses `acks=all`, a weaker one does not.
+fn counts_for_outages(facts: Facts<'_>) -> impl Fn(SendId) -> bool {
+    let waits_for_isr = facts.uses_acks_all();
+    let calls = facts.calls();
+    move |send| !waits_for_isr || calls[send.0 as usize].acks == Acks::All
+}
+
 /// The time from a send's call to its result. An `acks=0` send has none, and counts as 1 ms.
 fn send_period(facts: Facts<'_>, write: &Write) -> Period {
     if let Some(wait) = &write.ack {
@@ -73,7 +79,7 @@ fn outage_gaps(
     rejected_from: Millis,
 ) -> Vec<Gap> {
     let unavailable = unavailable_partition_intervals(facts);
-    let acks = ack_times(writes);
+    let acks: Vec<Millis> = received_acks(facts).map(|(_, at)| at).collect();
     let too_slow: Vec<_> = slow_acks::intervals(facts, writes, &acks)
         .iter()
         .filter_map(|it| it.clipped(it.start, rejected_from))
@@ -156,7 +162,8 @@ fn blocked_producer_intervals(
     stalls: &[Interval],
     too_slow: &[Interval],
 ) -> Vec<Interval> {
-    let (waits_with_fault, other_waits) = ack_waits(writes).into_iter().partition(names_fault);
+    let (waits_with_fault, other_waits) =
+        ack_waits(facts, writes).into_iter().partition(names_fault);
     let by_priority = [
         remove_overlaps(waits_with_fault),
         unreachable_leader_intervals(facts),
@@ -182,15 +189,19 @@ fn names_fault(wait: &Interval) -> bool {
     )
 }
 
-/// The times at which the producer received an ack, in order.
-fn ack_times(writes: &[&Write]) -> Vec<Millis> {
-    let mut times: Vec<Millis> = writes
-        .iter()
-        .filter(|write| write.delivery == Delivery::Acknowledged)
-        .filter_map(|write| write.ack.as_ref()?.end)
-        .collect();
-    times.sort();
-    times
+/// Each ack that the producer received, in order. A resend has no [`Write`], so this reads the events.
+fn received_acks(facts: Facts<'_>) -> impl Iterator<Item = (SendId, Millis)> {
+    let ack = |event: &Event| match event.kind {
+        EventKind::ProduceAnswered {
+            send,
+            outcome: Outcome::Ok(_),
+            ..
+        } => Some((send, event.at)),
+        _ => None,
+    };
+    let counts = counts_for_outages(facts);
+    let acks = facts.run.events.iter().filter_map(ack);
+    acks.filter(move |(send, _)| counts(*send))
 }
 
 /// Whether `gap` is an outage, and not a brief pause or an ack that is merely slow.
@@ -222,10 +233,12 @@ fn is_misdirected(part: &Interval) -> bool {
 
 /// The overlapping periods in which sends waited for their results. A send that is misdirected or
 /// backs off counts only until a later send is acknowledged, because writes then work.
-fn ack_waits(writes: &[&Write]) -> Vec<Interval> {
+fn ack_waits(facts: Facts<'_>, writes: &[&Write]) -> Vec<Interval> {
+    let mut acks = received_acks(facts).peekable();
     let mut waits = Vec::new();
-    let mut overtaken_at = FOREVER;
-    for write in writes.iter().rev() {
+    for write in writes {
+        while acks.next_if(|(send, _)| *send <= write.send).is_some() {}
+        let overtaken_at = acks.peek().map_or(FOREVER, |(_, at)| *at);
         for part in intervals_of_waits(write.ack.iter()) {
             if is_misdirected(&part) || part.by == Blocker::ProducerQueue {
                 waits.extend(part.clipped(part.start, overtaken_at));
@@ -233,15 +246,7 @@ fn ack_waits(writes: &[&Write]) -> Vec<Interval> {
                 waits.push(part);
             }
         }
-        if write.delivery == Delivery::Acknowledged
-            && let Some(acked_at) = write.ack.as_ref().and_then(|wait| wait.end)
-        {
-            overtaken_at = overtaken_at.min(acked_at);
-        }
     }
-
-    // Restore the order of the sends, so that the earlier one wins if two waits start together.
-    waits.reverse();
     waits
 }
 
