@@ -24,7 +24,7 @@ pub(crate) use stale_leader::{
 use crate::cause::{
     WaitCause, WaitReason, causes_of, conclude, read_outage_reason, refine, send_reason,
 };
-use crate::facts::{Facts, LONG_WAIT};
+use crate::facts::{Facts, LONG_WAIT, NOTICEABLE};
 use crate::interval::{Gap, Period, merge_preferring_first, within};
 use crate::waits::{WaitPeriod, Waits};
 
@@ -121,11 +121,14 @@ impl ServiceOutages {
     }
 
     /// Whether `service` works again when its `outage` ends. The ack of an earlier send ends an outage
-    /// of writes even if the next send would wait, and another outage then begins at once.
+    /// of writes even if the next send would wait, and another outage then follows the last such ack.
     pub fn resumes(&self, service: Service, outage: &ServiceOutage) -> bool {
-        let follows = |next: &ServiceOutage| Some(next.period.start) == outage.period.end;
-        outage.period.end.is_some()
-            && (service == Service::Reads || !self.long_outages(service).any(follows))
+        let Some(end) = outage.period.end else {
+            return false;
+        };
+        let moment = end..end.plus(NOTICEABLE);
+        let follows = |next: &ServiceOutage| moment.contains(&next.period.start);
+        service == Service::Reads || !self.long_outages(service).any(follows)
     }
 
     /// The outages of writes, or the [`ServiceOutages::paused_reads`], of at least [`LONG_WAIT`].
