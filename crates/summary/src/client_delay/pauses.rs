@@ -151,15 +151,16 @@ fn start_of(
         return part.start;
     }
 
-    // If writes had already stopped, no other fault began the pause.
+    // If writes had already stopped, no other fault began the pause. Otherwise the latest fault
+    // dates it, because an earlier one may have been harmless.
     let is_recent = |period: &Period| part.start.since(period.start) <= LONG_WAIT;
     let is_current = |period: &Period| period.contains(part.start);
     let unwritten = outages.writes.iter().map(|it| it.period).find(is_current);
     let faults = facts.index.faults.iter();
-    let mut faults = faults
+    let faults = faults
         .filter(|it| is_current(&it.period()) && is_recent(&it.period()))
         .filter(|it| !is_on_unused_link(facts, it));
-    let onset = unwritten.or_else(|| faults.next().map(Interval::period));
+    let onset = unwritten.or_else(|| faults.map(Interval::period).max_by_key(|it| it.start));
 
     let receipts = &facts.index.read_times;
     let last_receipt = receipts[..receipts.partition_point(|at| *at <= part.start)].last();
