@@ -3,11 +3,14 @@
 
 use highwater_core::kafka::cause::Rule;
 use highwater_core::kafka::event::{Event, EventKind};
+use highwater_core::kafka::ids::Millis;
 
 use super::service::ServiceDelays;
 use crate::cause::{expired_session, session_timeout};
 use crate::facts::{Facts, LONG_WAIT};
 use crate::finding::Finding;
+use crate::interval::{Period, total_length, within};
+use crate::outages::ServiceOutage;
 use crate::timeout::Timeout;
 use crate::waits::WaitPeriod;
 
@@ -27,27 +30,10 @@ pub(super) fn unnamed_timeout_findings(
             end: outage.period.end,
             ..first.clone()
         };
-        // Only a repair ends a lack of replicas.
-        let shortages = outage
-            .causes
-            .iter()
-            .filter(|it| it.cause.unmet_min_isr().is_some())
-            .flat_map(|it| &it.periods);
-        let needs_repair = |at| {
-            shortages.clone().any(|it| {
-                it.start.plus(LONG_WAIT) <= at
-                    && it.period().contains(at)
-                    && it
-                        .by
-                        .unmet_min_isr()
-                        .is_some_and(|min| facts.index.at(at).replicas_short_of(min) > 0)
-            })
-        };
-
         for event in facts.events_during(&whole) {
             let mut named = said.iter().chain(&findings).filter_map(Finding::timeout);
             if let Some(timeout) = timeout_behind(facts, event, &whole)
-                && !needs_repair(event.at)
+                && !awaits_only_repair(facts, outage, event.at)
                 && named.all(|it| it.setting != timeout.setting)
             {
                 let at = event.at;
@@ -56,6 +42,29 @@ pub(super) fn unnamed_timeout_findings(
         }
     }
     findings
+}
+
+/// Whether `outage` lacks replicas at time `at`, which only a repair ends, and no other long wait
+/// follows. A timeout can shape such a wait.
+fn awaits_only_repair(facts: Facts<'_>, outage: &ServiceOutage, at: Millis) -> bool {
+    let causes = outage.causes.iter();
+    let mut shortages = causes
+        .filter(|it| it.cause.unmet_min_isr().is_some())
+        .flat_map(|it| &it.periods);
+    let lacks_replicas = shortages.any(|it| {
+        let is_short = |min| facts.index.at(at).replicas_short_of(min) > 0;
+        it.start.plus(LONG_WAIT) <= at
+            && it.period().contains(at)
+            && it.by.unmet_min_isr().is_some_and(is_short)
+    });
+
+    let rest = Period {
+        start: at,
+        end: None,
+    };
+    let mut other_waits = within(&outage.periods, rest);
+    other_waits.retain(|it| it.by.unmet_min_isr().is_none());
+    lacks_replicas && total_length(&other_waits) < LONG_WAIT
 }
 
 fn timeout_behind(facts: Facts<'_>, event: &Event, outage: &WaitPeriod) -> Option<Timeout> {
