@@ -7,6 +7,7 @@ use random_runs::findings::check_findings;
 use random_runs::findings::flips::check_flips;
 use random_runs::prevention::check_prevention_advice;
 use random_runs::repairs::check_named_repairs;
+use random_runs::timeouts::check_deciding_timeouts_are_named;
 use random_runs::unused_settings::check_unused_settings;
 use random_runs::views::live::{check_live_screen, check_present_causes};
 use random_runs::views::records::check_record_marks;
@@ -477,5 +478,210 @@ fn a_reassignment_under_zookeeper_leaves_no_initial_elr() {
            broker 2 log=1:1,2:2 hw=3
          after 44.383s reassign 1
          after 9.858s power-loss 1 keep=0",
+    );
+}
+
+#[test]
+fn a_record_behind_a_differing_one_is_not_missed() {
+    assert_passes(
+        check_present_causes,
+        "start leader=3 epoch=4 partition-epoch=7 isr=3 last-known-elr=3 recovering
+           broker 1 log=1:3,2:1,4:3 hw=1
+           broker 2 log=0:7,1:6,2:7,3:2,4:2 hw=20
+           broker 3 log=0:3,1:3,2:2,3:1 hw=9
+         after 2.216s stop 1
+         then produce 12
+         then retention 29",
+    );
+}
+
+#[test]
+fn an_idle_start_of_an_outage_waits_for_a_crashed_follower() {
+    assert_passes(
+        check_flips,
+        "set kafka.version=2.0
+         set replicas=2,3,1
+         set min.insync.replicas=1
+         after 2.201s heal-controller 2
+         after 11ms kill 3
+         after 1ms start 3
+         after 2.543s stop 2
+         after 0ms traffic every 1ms for 1ms",
+    );
+}
+
+#[test]
+fn an_outage_waits_for_a_follower_before_any_send_is_held() {
+    assert_passes(
+        check_flips,
+        "set kafka.version=3.1
+         set replicas=2,1
+         set settle=1ms
+         then power-loss 1 keep=0
+         after 0ms traffic every 20ms for 20ms
+         after 1ms produce 3 acks=0 id=p1 producer=y
+         then reassign 1",
+    );
+}
+
+#[test]
+fn an_outage_of_rejected_sends_waits_for_a_stalled_follower() {
+    assert_passes(
+        check_flips,
+        "set replicas=2,3,4,5,1
+         set metadata.latency=400ms
+         start leader=5 epoch=2 partition-epoch=5 isr=5 elr=3
+           broker 2 log=0:3,1:1,2:2 hw=1
+           broker 4 log=0:3,1:1,2:2 hw=1
+           broker 5 log=0:3,1:1,2:2 hw=1
+           broker 1 log=0:3,1:1,2:2 hw=1
+         after 0ms traffic every 20ms for 20ms
+         after 0ms stop 4
+         after 2.553s pause-fetch 2
+         at 2.556s start 4
+         after 1ms cut-controller 1
+         then produce 5 producer=y",
+    );
+}
+
+#[test]
+fn the_ack_of_a_resend_ends_an_outage() {
+    assert_passes(
+        check_flips,
+        "set replicas=1
+         set brokers=1,2,3
+         after 2.215s blackhole 1
+         after 10.834s produce id=p1 producer=y
+         then pause-fetch 1
+         after 2.662s reassign 1,2
+         then kill 1
+         then elect unclean
+         after 678ms unfence 1
+         after 574ms start-controller
+         then release 1 producer count=1
+         then produce retry-of=p1
+         after 1ms resume-fetch 1",
+    );
+}
+
+#[test]
+fn the_first_of_two_faults_below_min_isr_is_named() {
+    assert_passes(
+        check_findings,
+        "set replica.fetch.wait.max.ms=5000
+         set broker.heartbeat.interval.ms=500
+         set broker.session.timeout.ms=1000
+         set settle=1ms
+         after 1.252s kill 2
+         then fence 2
+         after 1ms start 2
+         after 16ms wipe 3",
+    );
+}
+
+#[test]
+fn a_request_for_the_same_replicas_leaves_a_cancellation() {
+    assert_passes(
+        check_findings,
+        "set kafka.version=2.5
+         set replicas=1
+         set brokers=1,2,3
+         after 986ms stop 1
+         then reassign 1,2
+         after 6.334s cancel-reassignment
+         after 9ms reassign 1",
+    );
+}
+
+#[test]
+fn a_stall_of_the_leader_dates_no_outage_of_reads() {
+    assert_passes(
+        check_findings,
+        "set acks=1
+         then traffic every 1s for 3.75s
+         after 1s pause-fetch 1
+         then isolate 1",
+    );
+}
+
+#[test]
+fn an_outage_of_reads_is_dated_from_the_latest_fault() {
+    assert_passes(
+        check_findings,
+        "set acks=1
+         set client=java
+         then traffic every 1s for 15s
+         after 12s pause-fetch 1
+         after 1s isolate 1",
+    );
+}
+
+#[test]
+fn the_isolation_of_a_crashed_broker_dates_no_outage_of_reads() {
+    assert_passes(
+        check_findings,
+        "set acks=0
+         set client=java
+         then traffic every 1s for 30s
+         then slow 3 1 890ms
+         after 4.2s kill 1
+         after 12s isolate 1
+         after 1s kill 3
+         after 0ms kill-controller
+         after 12s cut consumer 2",
+    );
+}
+
+#[test]
+fn a_timeout_is_named_if_another_wait_follows_a_lack_of_replicas() {
+    assert_passes(
+        check_deciding_timeouts_are_named,
+        "set replicas=2,3,1
+         set min.insync.replicas=4
+         set replica.lag.time.max.ms=2000
+         set replica.fetch.wait.max.ms=5000
+         set broker.heartbeat.interval.ms=250
+         set broker.session.timeout.ms=1000
+         set metadata.latency=30ms
+         set settle=2s
+         after 0ms traffic every 500ms for 10.598s
+         after 19ms produce
+         then kill 3
+         then await-unfenced 3
+         at 2.075s start 3
+         after 2.099s fetch 1 rounds=4 lose=response",
+    );
+}
+
+#[test]
+fn writes_do_not_resume_between_two_late_acks() {
+    assert_passes(
+        check_story_completeness,
+        "set replicas=2,3,1
+         set replica.fetch.max.bytes=100
+         after 1ms pause-fetch 1
+         after 19ms produce 6 id=p2
+         then produce id=p3 producer=y
+         then fetch 1 rounds=4",
+    );
+}
+
+#[test]
+fn writes_do_not_resume_for_a_moment_between_two_faults() {
+    assert_passes(
+        check_story_completeness,
+        "set kafka.version=0.10
+         set replicas=2,3,4,5,1
+         set replica.fetch.backoff.ms=100
+         set broker.session.timeout.ms=3000
+         at 7.169s produce
+         after 2.309s catch-up 2
+         then heal-all
+         after 470ms kill 4
+         then bounce 2
+         after 405ms produce id=p1
+         after 314ms start 4
+         then power-loss 5 keep=0
+         after 1ms reassign 1,2,3,5",
     );
 }

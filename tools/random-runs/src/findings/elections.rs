@@ -384,13 +384,19 @@ impl<'a> History<'a> {
         initial.any(|replica| replica.broker == broker && replica.down)
     }
 
-    /// Whether the run ends with these replicas, and its last request about them had this `reason`.
+    /// Whether the run ends with these replicas, and the last request that changed them had this
+    /// `reason`.
     pub fn was_assigned(&self, replicas: &[BrokerId], reason: ChangeReason) -> bool {
         let request = self.changes.iter().rfind(|change| {
-            matches!(
+            let is_request = matches!(
                 change.reason,
                 ChangeReason::Reassignment | ChangeReason::ReassignmentCancelled
-            )
+            );
+            let (before, after) = (change.before, change.after);
+            is_request
+                && (before.replicas != after.replicas
+                    || before.is_reassigning()
+                    || after.is_reassigning())
         });
         request.is_some_and(|change| change.reason == reason)
             && self.partition_at(self.end()).replicas == replicas

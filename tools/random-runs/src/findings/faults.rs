@@ -33,7 +33,7 @@ impl History<'_> {
 
     /// Whether a fault is unrepaired at the end, or was in force during one of `delays`, at the
     /// append of a record that is gone, or when a replica left the ISR and stayed out of it until
-    /// the partition had no leader, or until a delay began below min ISR.
+    /// the partition had no leader, or through the start of a delay and a fall below min ISR.
     pub fn has_mattered(&self, fault: &NamedFault, delays: &[Period]) -> bool {
         let was_in = |start, end| Window::new(self, Period { start, end }).had_fault(fault);
         let began_loss = |append: &Append| {
@@ -45,7 +45,11 @@ impl History<'_> {
             let mut later = self.changes.iter().filter(|it| it.event.id > exit.event.id);
             let back = later.find(|it| it.after.isr.contains(id));
             let absence = exit.event.at..=back.map_or(Millis(u64::MAX), |it| it.event.at);
-            (exit.after.isr.len() as u64) < exit.min_isr()
+            let mut during = self
+                .changes
+                .iter()
+                .filter(|it| absence.contains(&it.event.at));
+            during.any(|it| (it.after.isr.len() as u64) < it.min_isr())
                 && delays.iter().any(|delay| absence.contains(&delay.start))
         };
         let excluded_replica = |exit: &Change<'_>| {

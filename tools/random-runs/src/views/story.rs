@@ -119,14 +119,19 @@ fn check_resumed_writes(views: &ViewInputs, story: &Story) -> Result<(), String>
                 .iter()
                 .any(|it| it.start <= end && later < it.end_or_forever());
 
-        let words = format!("resume after {}", duration(outage.length()));
-        let mut labels = story.rows.iter().flat_map(|row| &row.producer.labels);
-        let resumes = labels.any(|label| label.text().replace('\u{a0}', " ").ends_with(&words))
+        // Another outage of the same length has the same words.
+        let length = duration(outage.length());
+        let all = summary.outages.long_outages(Service::Writes);
+        let alike = all.filter(|it| duration(it.length()) == length).count();
+        let words = format!("resume after {length}");
+        let labels = story.rows.iter().flat_map(|row| &row.producer.labels);
+        let labels = labels.filter(|label| label.text().replace('\u{a0}', " ").ends_with(&words));
+        let resumes = labels.count() >= alike
             || !summary
                 .outages
                 .writes
                 .iter()
-                .any(|it| it.period.contains(end));
+                .any(|it| it.period.contains(end.plus(NOTICEABLE)));
         if would_wait && resumes {
             return Err(format!(
                 "writes resume at {end} ms, although a follower in the ISR is stalled"

@@ -1,7 +1,7 @@
 //! Checks the facts of a flip's mechanism.
 
 use highwater_core::kafka::event::{Election, EventKind, Stop};
-use highwater_core::kafka::ids::BrokerId;
+use highwater_core::kafka::ids::{BrokerId, BrokerSet};
 use highwater_core::kafka::settings::Acks;
 use highwater_summary::flip::{Mechanism, Recourse};
 
@@ -55,7 +55,7 @@ pub(super) fn holds(mechanism: &Mechanism, strict: &Side<'_>, loose: &Side<'_>) 
             let is_parked = has(strict, |it| matches!(it, EventKind::ProduceParked { .. }));
             let is_replica = |id| strict.result.run.scenario.all_replicas().contains(&id);
             own.acks == Acks::All
-                && (is_parked || had_nothing_to_hold(strict))
+                && (is_parked || would_have_waited(strict, brokers))
                 && brokers.iter().all(is_replica)
         }
         Mechanism::TooFewToAck(size) => {
@@ -90,10 +90,16 @@ fn has(side: &Side<'_>, matches: impl Fn(&EventKind) -> bool) -> bool {
     side.events().iter().any(|event| matches(&event.kind))
 }
 
-/// Whether no record could wait for followers: the longest outage of writes had no send, or no send
-/// reached a log.
-fn had_nothing_to_hold(side: &Side<'_>) -> bool {
-    side.result.answer().writes.is_idle || side.history.appends.is_empty()
+/// Whether a send would have waited for one of `brokers`, because it had a fault while in the
+/// leader's ISR. An outage includes such a time, even if no send reached the leader.
+fn would_have_waited(side: &Side<'_>, brokers: &BrokerSet) -> bool {
+    let faults = side.result.summary.index.spans(|status| {
+        let has_fault = |id| status.fault_of(id).is_some() || status.cannot_reach_leader(id);
+        let mut members = brokers.iter().filter(|id| status.leader_isr.contains(*id));
+        members.any(has_fault).then_some(())
+    });
+    let first = faults.first();
+    first.is_some_and(|it| side.present.is_none_or(|now| it.start <= now.at))
 }
 
 /// Whether the ISR has had a size that `matches`.
