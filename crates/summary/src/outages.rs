@@ -128,7 +128,7 @@ impl ServiceOutages {
         };
         let moment = end..end.plus(NOTICEABLE);
         let follows = |next: &ServiceOutage| moment.contains(&next.period.start);
-        service == Service::Reads || !self.long_outages(service).any(follows)
+        service == Service::Reads || !self.writes.iter().any(follows)
     }
 
     /// The outages of writes, or the [`ServiceOutages::paused_reads`], of at least [`LONG_WAIT`].

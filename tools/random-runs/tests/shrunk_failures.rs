@@ -685,3 +685,17 @@ fn writes_do_not_resume_for_a_moment_between_two_faults() {
          after 1ms reassign 1,2,3,5",
     );
 }
+
+#[test]
+fn writes_do_not_resume_before_a_short_outage() {
+    assert_passes(
+        check_story_completeness,
+        "set replicas=2,3,1
+         set replica.fetch.min.bytes=1000
+         set replica.fetch.max.bytes=100
+         after 1ms pause-fetch 1
+         after 19ms produce 6 id=p2
+         then produce id=p3 producer=y
+         then fetch 1 rounds=4",
+    );
+}
