@@ -144,3 +144,20 @@ for (const [run, path, prefix] of [
     }
   });
 }
+
+for (const [run, query] of [["one run", ""], ["a comparison", "&b.acks=1"]]) {
+  test(`the toggles of six replicas fit and line up in ${run}`, async ({ page }) => {
+    await open(page, `?script=set_replicas=1,2,3,4,5,6~0_produce~1s_kill_1${query}&v=1`);
+    const name = button(page, "min.insync.replicas");
+    for (const size of [DESKTOP, LAPTOP, PHONE]) {
+      await page.setViewportSize(size);
+      const [last, below, sidebar] = await Promise.all(
+        [toggle(page, "min.insync.replicas", "6"), toggle(page, "ELR", "on"), page.locator(".lab-sidebar")].map(box),
+      );
+      expect(last.x + last.width).toBeCloseTo(below.x + below.width, 0);
+      expect(last.x + last.width).toBeLessThanOrEqual(sidebar.x + sidebar.width);
+      expect((await box(name)).height, "the name takes one line").toBeLessThanOrEqual(24);
+      await fits(page);
+    }
+  });
+}
