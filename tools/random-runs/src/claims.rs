@@ -408,7 +408,8 @@ pub fn check_idle_outages(case: &Case) -> Result<u64, String> {
 }
 
 /// Checks that each configurable timeout that the summary blames for a delay really affects it. A
-/// rerun with a value about 8 times smaller or larger must change the longest outage or wait.
+/// rerun with a value about 8 times smaller or larger must change the longest outage or wait. The
+/// larger value also outlasts that delay, because the timeout may have ended only its first part.
 ///
 /// # Errors
 ///
@@ -425,10 +426,8 @@ pub fn check_settings_named_as_cause(case: &Case) -> Result<u64, String> {
     let answer = &before.summary.answer;
     // Skip runs that end during an outage or a wait, because its length is unknown and so cannot be
     // compared.
-    if [answer.writes, answer.reads]
-        .iter()
-        .any(|part| part.delay() == UNFINISHED_DELAY)
-    {
+    let longest = answer.writes.delay().max(answer.reads.delay());
+    if longest == UNFINISHED_DELAY {
         return Ok(0);
     }
 
@@ -452,7 +451,8 @@ pub fn check_settings_named_as_cause(case: &Case) -> Result<u64, String> {
         }
 
         // `None` for a rerun that is invalid or hit the simulation limit, which proves nothing.
-        let moves = [value.0 / 8 + 1, value.0 * 8 + LONG_WAIT.0].map(|value| {
+        let larger = (value.0 * 8).max(longest.0) + LONG_WAIT.0;
+        let moves = [value.0 / 8 + 1, larger].map(|value| {
             let after = SummarizedRun::of_case(&case.with(with(value)?))?;
             Some(times(&after) != times(&before))
         });

@@ -2,7 +2,7 @@
 
 use highwater_core::scenario::parse;
 use random_runs::Case;
-use random_runs::claims::check_outage_lengths;
+use random_runs::claims::{check_outage_lengths, check_settings_named_as_cause};
 use random_runs::findings::check_findings;
 use random_runs::findings::flips::check_flips;
 use random_runs::prevention::check_prevention_advice;
@@ -697,5 +697,25 @@ fn writes_do_not_resume_before_a_short_outage() {
          after 19ms produce 6 id=p2
          then produce id=p3 producer=y
          then fetch 1 rounds=4",
+    );
+}
+
+#[test]
+fn a_timeout_may_end_only_the_first_part_of_a_long_outage() {
+    assert_passes(
+        check_settings_named_as_cause,
+        "set replicas=2,1
+         set eligible.leader.replicas=off
+         set replica.fetch.wait.max.ms=100
+         set broker.heartbeat.interval.ms=200
+         then produce id=p1
+         then hold-metadata 2
+         after 0ms wipe 2
+         then blackhole 1
+         after 176ms stop 1
+         after 2.66s heal 1
+         after 0ms stop 1
+         then reassign 1
+         then start 1",
     );
 }
