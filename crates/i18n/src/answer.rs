@@ -5,7 +5,9 @@ use highwater_core::kafka::ids::{BrokerSet, Millis};
 use highwater_summary::answer::{Availability, Data, FrozenHw, Keepers, ReadsAtEnd};
 use highwater_summary::logs::LogDifference;
 pub use highwater_summary::{Answer, AnswerJson, Part, Severity, Timeout};
-use highwater_summary::{ClientDelay, DelayKind, Finding, SendFailure, Service, ServiceOutage};
+use highwater_summary::{
+    ClientDelay, DelayKind, Finding, OutageFinding, SendFailure, Service, ServiceOutage,
+};
 
 use crate::arg::{Arg, broker_list, list};
 use crate::headline::{cause_clause, gist, sentence};
@@ -192,7 +194,7 @@ pub fn main_statement(text: &Text, answer: &Answer) -> Option<String> {
 
 /// A list of faults explains nothing by itself, so it gives way to a finding that does.
 fn explains(finding: &Finding) -> bool {
-    !matches!(finding, Finding::Faults(_))
+    !matches!(finding, Finding::Outage(OutageFinding::Faults(_)))
 }
 
 /// The sentences of [`short_cause`], in the order of [`explain_cause`].

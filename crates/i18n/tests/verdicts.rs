@@ -6,7 +6,7 @@ use highwater_core::sim::{self, Run};
 use highwater_i18n::headline::headline;
 use highwater_i18n::transcript::{Detail, transcript};
 use highwater_i18n::{Text, every_language};
-use highwater_summary::{Answer, Finding, Part, Severity};
+use highwater_summary::{Answer, Finding, OutcomeFinding, Part, Severity};
 use test_harness::random;
 
 fn read(path: &str) -> String {
@@ -295,7 +295,11 @@ fn random_verdicts_are_consistent_and_fit_their_release() {
         );
         let states_loss = matches!(
             answer.full.title[0],
-            Finding::Lost(_) | Finding::LostVisible(_) | Finding::LostInitial(_)
+            Finding::Outcome(
+                OutcomeFinding::Lost(_)
+                    | OutcomeFinding::LostVisible(_)
+                    | OutcomeFinding::LostInitial(_)
+            )
         );
         assert_eq!(states_loss, lost, "seed {seed}");
         // A run that was cut off claims nothing about its last second.
@@ -304,7 +308,10 @@ fn random_verdicts_are_consistent_and_fit_their_release() {
         if impact.downtime().is_none() && !(run.cut_off && is_young) {
             assert!(answer.writes.has_ongoing_outage(), "seed {seed}");
         }
-        if matches!(answer.full.title[0], Finding::Survived(_)) {
+        if matches!(
+            answer.full.title[0],
+            Finding::Outcome(OutcomeFinding::Survived(_))
+        ) {
             assert!(
                 verdict.records.iter().all(|r| r.in_final_log)
                     && !impact.writes.iter().any(|w| w.aborted),

@@ -7,7 +7,7 @@ use highwater_i18n::{Text, say};
 use highwater_summary::flip::Interruption;
 use highwater_summary::prevention::Traffic;
 use highwater_summary::trial::AnswerDiff;
-use highwater_summary::{Finding, Service};
+use highwater_summary::{Finding, NoteFinding, Service};
 
 use crate::session::present::Present;
 use crate::session::{RunResult, Session};
@@ -52,8 +52,8 @@ impl ShortAnswer {
 
         // A figure has no control for the hint to send a record.
         let own = session.result();
-        let has_reason =
-            session.compared().is_none() && own.answer().reasons != [Finding::SendHint];
+        let has_reason = session.compared().is_none()
+            && own.answer().reasons != [Finding::Note(NoteFinding::SendHint)];
         let reason = if has_reason {
             let statement = || main_statement(text, session, own).into_iter().collect();
             reply(text, session).unwrap_or_else(statement)

@@ -45,7 +45,7 @@ use service::{Delays, ServiceDelays};
 use crate::cause::WaitReason;
 use crate::client_delay::{ClientDelay, ClientDelays};
 use crate::facts::{Facts, LONG_WAIT};
-use crate::finding::{Finding, Severity};
+use crate::finding::{Finding, LossFinding, Severity};
 use crate::logs::LogDifference;
 use crate::losses::Losses;
 use crate::outages::{Service, ServiceOutage, ServiceOutages};
@@ -204,7 +204,9 @@ impl Answer {
         self.reasons.iter().any(|it| {
             matches!(
                 it,
-                Finding::OnlyOnStaleLeader { .. } | Finding::MissingOnLastLeader { .. }
+                Finding::Loss(
+                    LossFinding::OnlyOnStaleLeader { .. } | LossFinding::MissingOnLastLeader { .. }
+                )
             )
         })
     }

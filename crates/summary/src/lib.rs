@@ -60,7 +60,9 @@ pub use exit::{BrokerExit, ExitReason};
 use facts::Facts;
 pub use facts::{LONG_WAIT, NOTICEABLE};
 pub use finding::{
-    CommitObstacle, Expiry, Finding, IsrShortfall, NamedFault, Records, Repair, SendLimit, Severity,
+    CommitObstacle, Expiry, FailureFinding, Finding, IsrShortfall, LossFinding, NamedFault,
+    NoteFinding, OutageFinding, OutcomeFinding, RecordFinding, Records, Repair, SendLimit,
+    Severity,
 };
 pub use history::{History, ServiceState};
 pub use hw_holds::HwHold;

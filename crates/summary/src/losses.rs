@@ -10,7 +10,7 @@ use highwater_core::sim::{Impact, RecordVerdict, Run};
 
 use crate::cause::HangingTransaction;
 use crate::facts::{Facts, LONG_WAIT, is_missing};
-use crate::finding::Finding;
+use crate::finding::LossFinding;
 
 /// Everything that a run lost, each with the event at which its loss became certain.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -64,7 +64,7 @@ pub struct LossCauses {
     pub began: EventId,
     pub ended: EventId,
     /// The answer's own findings for these records.
-    pub findings: Vec<Finding>,
+    pub findings: Vec<LossFinding>,
 }
 
 /// Lost log entries that have no name like m1, because the script did not send them as records.

@@ -5,7 +5,7 @@ use highwater_core::kafka::message::Node;
 use highwater_core::scenario::{Action, Scenario, Step, When};
 use highwater_core::sim::{self, Run};
 use highwater_summary::prevention::Traffic;
-use highwater_summary::{Answer, Finding, LONG_WAIT, Repair, WaitReason};
+use highwater_summary::{Answer, Finding, LONG_WAIT, OutageFinding, Repair, WaitReason};
 
 use crate::{Case, SummarizedRun};
 
@@ -44,7 +44,7 @@ fn check_answer(case: &Case, before: &SummarizedRun, answer: &Answer) -> Result<
     let mut repair = None;
     for finding in &answer.reasons {
         match finding {
-            Finding::StillBlocked { cause, .. }
+            Finding::Outage(OutageFinding::StillBlocked { cause, .. })
                 if let WaitReason::NoCandidate {
                     awaited,
                     all_needed,
@@ -54,7 +54,7 @@ fn check_answer(case: &Case, before: &SummarizedRun, answer: &Answer) -> Result<
                 election.all_of = all_needed.clone();
                 election.any_of = awaited.clone();
             }
-            Finding::MustRecover(found) => repair = Some(found),
+            Finding::Outage(OutageFinding::MustRecover(found)) => repair = Some(found),
             _ => {}
         }
     }
@@ -240,7 +240,7 @@ mod tests {
 
         let before = SummarizedRun::of_case(&case).unwrap();
         let mut answer = before.summary.answer.clone();
-        answer.reasons = vec![Finding::MustRecover(Repair {
+        answer.reasons = vec![Finding::Outage(OutageFinding::MustRecover(Repair {
             traffic: Traffic::Writes,
             controller: false,
             producer_link: false,
@@ -250,7 +250,7 @@ mod tests {
             links: Vec::new(),
             healthy: BrokerSet::new(),
             min: Some(2),
-        })];
+        }))];
         assert!(check_answer(&case, &before, &answer).is_err());
     }
 }

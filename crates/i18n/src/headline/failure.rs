@@ -3,7 +3,7 @@
 use highwater_core::kafka::event::Outcome;
 use highwater_core::sim::impact::Delivery;
 use highwater_summary::answer::{LeaderMove, Misdirection};
-use highwater_summary::{Expiry, Finding, IsrShortfall, SendLimit};
+use highwater_summary::{Expiry, FailureFinding, IsrShortfall, SendLimit};
 
 use super::cause;
 use crate::arg::Arg;
@@ -12,10 +12,10 @@ use crate::impact::duration;
 use crate::{Key, Text, say};
 
 /// Says which sends failed, with which error, and why.
-pub fn describe(text: &Text, finding: &Finding) -> String {
+pub fn describe(text: &Text, finding: &FailureFinding) -> String {
     let names = Arg::RecordList;
     match finding {
-        Finding::Failed {
+        FailureFinding::Failed {
             records,
             outcome,
             is_rejected,
@@ -31,7 +31,7 @@ pub fn describe(text: &Text, finding: &Finding) -> String {
             }
             sentence(text, cause, *limit)
         }
-        Finding::RejectedBelowMinIsr {
+        FailureFinding::RejectedBelowMinIsr {
             records,
             shortfall,
             limit,
@@ -40,15 +40,15 @@ pub fn describe(text: &Text, finding: &Finding) -> String {
             let cause = say!(text, SendBelowMinIsr, records = names(records), why);
             sentence(text, cause, *limit)
         }
-        Finding::Discarded(records) => say!(text, SendDiscarded, records = names(records)),
-        Finding::TimedOut(records, expiry) => say!(
+        FailureFinding::Discarded(records) => say!(text, SendDiscarded, records = names(records)),
+        FailureFinding::TimedOut(records, expiry) => say!(
             text,
             SendExpired,
             records = names(records),
             time = waited(text, *expiry),
             setting = expiry.setting
         ),
-        Finding::AttemptsRejected {
+        FailureFinding::AttemptsRejected {
             records,
             is_whole_group,
             shortfall,
@@ -65,7 +65,7 @@ pub fn describe(text: &Text, finding: &Finding) -> String {
                 )
             }
         }
-        Finding::FailedInBrief {
+        FailureFinding::FailedInBrief {
             records,
             errors,
             timeouts,
@@ -78,11 +78,10 @@ pub fn describe(text: &Text, finding: &Finding) -> String {
             );
             say!(text, SendsFailed, records = names(records), list)
         }
-        Finding::PossiblyWritten(records) => {
+        FailureFinding::PossiblyWritten(records) => {
             say!(text, SendPossiblyWritten, records = names(records))
         }
-        Finding::OnlyRetried(error) => say!(text, SendOnlyRetried, error),
-        _ => unreachable!("`sentence` passes only this subject's findings"),
+        FailureFinding::OnlyRetried(error) => say!(text, SendOnlyRetried, error),
     }
 }
 

@@ -1,20 +1,21 @@
 //! Words why records were lost, or may still be.
 
-use highwater_summary::{CommitObstacle, Finding};
+use highwater_summary::{CommitObstacle, LossFinding};
 
-use super::cause;
+use super::{cause, failure};
 use crate::arg::{Arg, broker_list, either};
+use crate::impact::duration;
 use crate::warnings::describe_start_gap;
 use crate::{Key, Text, say};
 
-/// Names the early ack, the damage or the election behind a loss.
-pub fn describe(text: &Text, finding: &Finding) -> String {
+/// Names the early ack, the failed append, the damage or the election behind a loss.
+pub fn describe(text: &Text, finding: &LossFinding) -> String {
     let names = Arg::RecordList;
     match finding {
-        Finding::MissingOnLastLeader { broker, records } => {
+        LossFinding::MissingOnLastLeader { broker, records } => {
             say!(text, MissingOnLastLeader, broker, records = names(records))
         }
-        Finding::MissingOnCandidates {
+        LossFinding::MissingOnCandidates {
             candidates,
             keepers,
             records,
@@ -28,10 +29,10 @@ pub fn describe(text: &Text, finding: &Finding) -> String {
                 others = either(text, others.collect())
             )
         }
-        Finding::OnlyOnStaleLeader { broker, records } => {
+        LossFinding::OnlyOnStaleLeader { broker, records } => {
             say!(text, OnlyOnStaleLeader, broker, records = names(records))
         }
-        Finding::EarlyAck {
+        LossFinding::EarlyAck {
             records,
             crashed,
             successor,
@@ -48,13 +49,26 @@ pub fn describe(text: &Text, finding: &Finding) -> String {
             let takeover = successor.map(|broker| say!(text, LossTookOver, broker, n));
             text.sentences(std::iter::once(ack).chain(uncommitted).chain(takeover))
         }
-        Finding::KeptAcknowledging { broker, records } => {
+        LossFinding::UnconfirmedNotAppended { records, at } => say!(
+            text,
+            NoPromiseNotAppended,
+            records = names(records),
+            at = duration(*at)
+        ),
+        LossFinding::SentToSilentBroker { broker, records } => {
+            say!(text, SentToSilentBroker, broker, records = names(records))
+        }
+        LossFinding::UnconfirmedRejected(records, misdirection) => {
+            let why = failure::misdirection_clause(text, *misdirection);
+            say!(text, NoPromiseRejected, records = names(records), why)
+        }
+        LossFinding::KeptAcknowledging { broker, records } => {
             say!(text, KeptAcknowledging, broker, records = names(records))
         }
-        Finding::StaleLeaderAck { broker, records } => {
+        LossFinding::StaleLeaderAck { broker, records } => {
             say!(text, LossStaleLeader, broker, records = names(records))
         }
-        Finding::StaleLeaderAppend { broker, records } => {
+        LossFinding::StaleLeaderAppend { broker, records } => {
             say!(
                 text,
                 LossStaleLeaderAppend,
@@ -62,7 +76,7 @@ pub fn describe(text: &Text, finding: &Finding) -> String {
                 records = names(records)
             )
         }
-        Finding::UncleanLoss {
+        LossFinding::UncleanLoss {
             broker,
             records,
             initial,
@@ -78,7 +92,7 @@ pub fn describe(text: &Text, finding: &Finding) -> String {
                 offsets
             ),
         },
-        Finding::Uncommitted {
+        LossFinding::Uncommitted {
             records,
             is_unconfirmed,
             hold,
@@ -93,16 +107,16 @@ pub fn describe(text: &Text, finding: &Finding) -> String {
             let acks = is_unconfirmed.then(|| say!(text, LossAcksZero));
             text.sentences([loss].into_iter().chain(acks))
         }
-        Finding::PassedOver { records, exclusion } => say!(
+        LossFinding::PassedOver { records, exclusion } => say!(
             text,
             LossPassedOver,
             broker = exclusion.broker,
             records = names(records),
             why = cause::exclusion_clause(text, exclusion.reason)
         ),
-        Finding::PowerLoss(broker) => say!(text, LossPower, broker),
-        Finding::DiskWiped(broker) => say!(text, LossDisk, broker),
-        Finding::NoCopyLeft { wiped, unflushed } => {
+        LossFinding::PowerLoss(broker) => say!(text, LossPower, broker),
+        LossFinding::DiskWiped(broker) => say!(text, LossDisk, broker),
+        LossFinding::NoCopyLeft { wiped, unflushed } => {
             let damage = [
                 (!wiped.is_empty())
                     .then(|| say!(text, InjectedDiskLoss, brokers = broker_list(wiped))),
@@ -112,27 +126,25 @@ pub fn describe(text: &Text, finding: &Finding) -> String {
             let cause = text.join(Key::InjectedAnd, &mut damage.into_iter().flatten());
             say!(text, LossNoCopyLeft, cause)
         }
-        Finding::TruncatedToHw(broker) => say!(text, LossTruncation, broker),
-        Finding::JoinedAtStaleHw(broker) => say!(text, LossStaleJoin, broker),
-        Finding::LeaderLacksInitial(broker) => say!(text, LossLeaderLacksInitial, broker),
-        Finding::NoElectableCopy {
+        LossFinding::TruncatedToHw(broker) => say!(text, LossTruncation, broker),
+        LossFinding::JoinedAtStaleHw(broker) => say!(text, LossStaleJoin, broker),
+        LossFinding::LeaderLacksInitial(broker) => say!(text, LossLeaderLacksInitial, broker),
+        LossFinding::NoElectableCopy {
             wiped: Some(broker),
         } => say!(text, LossLastCopyWiped, broker),
-        Finding::NoElectableCopy { wiped: None } => say!(text, LossNoElectableCopy),
-        Finding::MistakenForRetry(records) => {
+        LossFinding::NoElectableCopy { wiped: None } => say!(text, LossNoElectableCopy),
+        LossFinding::MistakenForRetry(records) => {
             say!(text, LossMistakenForRetry, records = names(records))
         }
-        Finding::StartedWithout(gap) => describe_start_gap(text, gap),
-        Finding::LeaderLacked(broker) => say!(text, LossLeader, broker),
-        Finding::ForcedOrder => say!(text, NoteManualSteps),
-        Finding::ElectedFromElr(broker) => say!(text, EffectElr, broker),
-        Finding::ElectedUncleanly(broker) => say!(text, EffectUnclean, broker),
-        Finding::ElectedLastKnownLeader {
+        LossFinding::StartedWithout(gap) => describe_start_gap(text, gap),
+        LossFinding::LeaderLacked(broker) => say!(text, LossLeader, broker),
+        LossFinding::ElectedFromElr(broker) => say!(text, EffectElr, broker),
+        LossFinding::ElectedUncleanly(broker) => say!(text, EffectUnclean, broker),
+        LossFinding::ElectedLastKnownLeader {
             broker,
             is_unclean_off: true,
         } => say!(text, EffectLastKnownUnclean, broker),
-        Finding::ElectedLastKnownLeader { broker, .. } => say!(text, EffectLastKnown, broker),
-        _ => unreachable!("`sentence` passes only this subject's findings"),
+        LossFinding::ElectedLastKnownLeader { broker, .. } => say!(text, EffectLastKnown, broker),
     }
 }
 

@@ -1,17 +1,17 @@
 //! Words the notes on a run: what is unfinished at its end, and what went as planned.
 
 use highwater_core::sim::RejectedMarker;
-use highwater_summary::Finding;
+use highwater_summary::NoteFinding;
 
 use crate::arg::{assignment, broker_list};
 use crate::impact::duration;
 use crate::{Text, say};
 
 /// Describes a reassignment, a transaction, the controller, a handover or the acks.
-pub fn describe(text: &Text, finding: &Finding) -> String {
+pub fn describe(text: &Text, finding: &NoteFinding) -> String {
     match finding {
-        Finding::AckedByAll => say!(text, AckedByAll),
-        Finding::AckedWithFewer {
+        NoteFinding::AckedByAll => say!(text, AckedByAll),
+        NoteFinding::AckedWithFewer {
             record,
             copies,
             min,
@@ -22,20 +22,20 @@ pub fn describe(text: &Text, finding: &Finding) -> String {
             n = copies,
             min
         ),
-        Finding::ReassignmentStuck(brokers) if brokers.is_empty() => say!(text, StandingMove),
-        Finding::ReassignmentStuck(brokers) => {
+        NoteFinding::ReassignmentStuck(brokers) if brokers.is_empty() => say!(text, StandingMove),
+        NoteFinding::ReassignmentStuck(brokers) => {
             say!(text, StandingMoveWaits, brokers = broker_list(brokers))
         }
-        Finding::ControllerDown { quorum: true } => say!(text, StandingQuorum),
-        Finding::ControllerDown { .. } => say!(text, StandingController),
-        Finding::MarkerRejected(marker) if marker.is_pending => say!(
+        NoteFinding::ControllerDown { quorum: true } => say!(text, StandingQuorum),
+        NoteFinding::ControllerDown { .. } => say!(text, StandingController),
+        NoteFinding::MarkerRejected(marker) if marker.is_pending => say!(
             text,
             Sentences,
             a = rejected_marker(text, marker),
             b = say!(text, MarkerPending, n = marker.transaction)
         ),
-        Finding::MarkerRejected(marker) => rejected_marker(text, marker),
-        &Finding::TransactionOpen {
+        NoteFinding::MarkerRejected(marker) => rejected_marker(text, marker),
+        &NoteFinding::TransactionOpen {
             number,
             offset,
             expires,
@@ -46,37 +46,37 @@ pub fn describe(text: &Text, finding: &Finding) -> String {
             lso = offset,
             at = duration(expires)
         ),
-        Finding::Reassigned(replicas) => {
+        NoteFinding::Reassigned(replicas) => {
             say!(text, MoveCompleted, replicas = assignment(text, replicas))
         }
-        Finding::ReassignmentCancelled(replicas) => {
+        NoteFinding::ReassignmentCancelled(replicas) => {
             say!(text, MoveCancelled, replicas = assignment(text, replicas))
         }
-        Finding::NoOutage => say!(text, VerdictNoOutage),
-        Finding::Handovers { count, time } => {
+        NoteFinding::NoOutage => say!(text, VerdictNoOutage),
+        NoteFinding::Handovers { count, time } => {
             say!(text, CleanHandovers, n = count, time = duration(*time))
         }
-        Finding::Handover { broker, at, time } => say!(
+        NoteFinding::Handover { broker, at, time } => say!(
             text,
             CleanHandover,
             at = duration(*at),
             broker,
             time = duration(*time)
         ),
-        Finding::AckedWithout { brokers, copies } => say!(
+        NoteFinding::AckedWithout { brokers, copies } => say!(
             text,
             AckedWithout,
             brokers = broker_list(brokers),
             n = copies
         ),
-        Finding::Latency { ack, hidden } => say!(
+        NoteFinding::Latency { ack, hidden } => say!(
             text,
             LongestWaits,
             ack = duration(*ack),
             hidden = duration(*hidden)
         ),
-        Finding::SendHint => say!(text, NothingWhy),
-        _ => unreachable!("`sentence` passes only this subject's findings"),
+        NoteFinding::ForcedOrder => say!(text, NoteManualSteps),
+        NoteFinding::SendHint => say!(text, NothingWhy),
     }
 }
 

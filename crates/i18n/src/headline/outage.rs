@@ -1,7 +1,7 @@
 //! Words the outages and waits of writes and reads.
 
 use highwater_summary::answer::Period;
-use highwater_summary::{BrokerExit, ExitReason, Finding, Part, Service};
+use highwater_summary::{BrokerExit, ExitReason, OutageFinding, Part, Service};
 
 use super::cause::{self, cause_clause};
 use super::{delay, fault, repair};
@@ -12,9 +12,9 @@ use crate::prevention::traffic_name;
 use crate::{Key, Text, say};
 
 /// Says how long a client waited, what for, or what will end the wait.
-pub fn describe(text: &Text, finding: &Finding) -> String {
+pub fn describe(text: &Text, finding: &OutageFinding) -> String {
     match finding {
-        &Finding::Outage {
+        &OutageFinding::Outage {
             part,
             period,
             is_idle,
@@ -29,7 +29,7 @@ pub fn describe(text: &Text, finding: &Finding) -> String {
                 say!(text, OutageAt, at, text = statement)
             }
         }
-        Finding::LeaderLostContact {
+        OutageFinding::LeaderLostContact {
             broker,
             at,
             timeout,
@@ -40,11 +40,11 @@ pub fn describe(text: &Text, finding: &Finding) -> String {
             at = duration(*at),
             setting = cause::describe_timeout(text, timeout)
         ),
-        Finding::CutOffFromFollowers(brokers) => {
+        OutageFinding::CutOffFromFollowers(brokers) => {
             say!(text, LeaderCutOff, brokers = broker_list(brokers))
         }
-        Finding::MinIsrUnenforced => say!(text, MinIsrUnenforced),
-        &Finding::Waited {
+        OutageFinding::MinIsrUnenforced => say!(text, MinIsrUnenforced),
+        &OutageFinding::Waited {
             part,
             record,
             period,
@@ -57,7 +57,7 @@ pub fn describe(text: &Text, finding: &Finding) -> String {
                 (_, None) => say!(text, StillHidden, records = record),
             }
         }
-        Finding::InitialHidden {
+        OutageFinding::InitialHidden {
             offsets,
             period,
             is_dropped,
@@ -66,7 +66,7 @@ pub fn describe(text: &Text, finding: &Finding) -> String {
             Some(time) => say!(text, InitialHidden, offsets, time),
             None => say!(text, InitialStillHidden, offsets),
         },
-        Finding::Durations(service, delays) => {
+        OutageFinding::Durations(service, delays) => {
             let name = Arg::Said(match service {
                 Service::Writes => Key::AnswerWrites,
                 Service::Reads => Key::AnswerReads,
@@ -75,27 +75,27 @@ pub fn describe(text: &Text, finding: &Finding) -> String {
             let list = text.join(Key::AnswerClauses, &mut each);
             say!(text, VerdictDurations, name, list)
         }
-        Finding::Unbatched => say!(text, StallUnbatched),
-        Finding::Because(found) => say!(text, CauseWhole, cause = cause_clause(text, found)),
-        Finding::Delayed {
+        OutageFinding::Unbatched => say!(text, StallUnbatched),
+        OutageFinding::Because(found) => say!(text, CauseWhole, cause = cause_clause(text, found)),
+        OutageFinding::Delayed {
             faults,
             traffic,
             cause,
         } => delay::delayed(text, faults, *traffic, cause),
-        Finding::Faults(faults) => fault::sentence(text, faults),
-        Finding::StillBlocked {
+        OutageFinding::Faults(faults) => fault::sentence(text, faults),
+        OutageFinding::StillBlocked {
             writes,
             reads,
             cause,
         } => delay::still_blocked(text, *writes, *reads, cause),
-        Finding::EndsAtRebalance(timeout) => {
+        OutageFinding::EndsAtRebalance(timeout) => {
             say!(
                 text,
                 EndsAtRebalance,
                 timeout = cause::describe_timeout(text, timeout)
             )
         }
-        Finding::OutageAtRefresh {
+        OutageFinding::OutageAtRefresh {
             broker,
             traffic,
             timeout,
@@ -109,28 +109,29 @@ pub fn describe(text: &Text, finding: &Finding) -> String {
                 timeout
             )
         }
-        Finding::WritesStayBlocked(by) => say!(text, WritesStayBlocked, why = blocker(text, by)),
-        Finding::MustRecover(needed) => repair::must_recover(text, needed),
-        Finding::ShutdownBlocked(brokers) => say!(
+        OutageFinding::WritesStayBlocked(by) => {
+            say!(text, WritesStayBlocked, why = blocker(text, by))
+        }
+        OutageFinding::MustRecover(needed) => repair::must_recover(text, needed),
+        OutageFinding::ShutdownBlocked(brokers) => say!(
             text,
             CauseWhole,
             cause = say!(text, ShutdownBlocked, brokers = broker_list(brokers))
         ),
-        &Finding::Exited(BrokerExit { broker, reason }) => match reason {
+        &OutageFinding::Exited(BrokerExit { broker, reason }) => match reason {
             ExitReason::OldSession => say!(text, ExitedInOldSession, broker),
             ExitReason::RegistrationTimeout => say!(text, ExitedUnregistered, broker),
             ExitReason::LongerLog => say!(text, ExitedWithLongerLog, broker),
         },
-        Finding::StartIgnored { broker, at } => {
+        OutageFinding::StartIgnored { broker, at } => {
             say!(text, StartIgnored, broker, at = duration(*at))
         }
-        Finding::TimeoutInOutage { at, timeout } => say!(
+        OutageFinding::TimeoutInOutage { at, timeout } => say!(
             text,
             TimeoutInOutage,
             at = duration(*at),
             timeout = cause::describe_timeout(text, timeout)
         ),
-        _ => unreachable!("`sentence` passes only this subject's findings"),
     }
 }
 

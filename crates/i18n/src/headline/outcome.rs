@@ -1,59 +1,45 @@
 //! Words what happened to a run's records.
 
 use highwater_core::sim::verdict::CutOff;
-use highwater_summary::Finding;
+use highwater_summary::OutcomeFinding;
 use highwater_summary::answer::Data;
 
-use super::failure;
 use crate::answer::differing_offsets;
 use crate::arg::{Arg, list};
-use crate::impact::duration;
 use crate::{Text, say};
 
-/// Says which records survived, were lost or never reached the log.
-pub fn describe(text: &Text, finding: &Finding) -> String {
+/// Says which records survived or were lost.
+pub fn describe(text: &Text, finding: &OutcomeFinding) -> String {
     let names = Arg::RecordList;
     match finding {
-        Finding::Data(found) => describe_data_outcome(text, found),
-        Finding::Survived(1) => say!(text, SafeOne),
-        Finding::Survived(2) => say!(text, SafeBoth),
-        Finding::Survived(n) => say!(text, Safe, n),
-        Finding::NoAcknowledgedLoss => say!(text, VerdictNoneLost),
-        Finding::UnconfirmedInLog => say!(text, NoPromiseAll),
-        Finding::UnconfirmedMissing(records) => say!(
+        OutcomeFinding::Data(found) => describe_data_outcome(text, found),
+        OutcomeFinding::Survived(1) => say!(text, SafeOne),
+        OutcomeFinding::Survived(2) => say!(text, SafeBoth),
+        OutcomeFinding::Survived(n) => say!(text, Safe, n),
+        OutcomeFinding::NoAcknowledgedLoss => say!(text, VerdictNoneLost),
+        OutcomeFinding::UnconfirmedInLog => say!(text, NoPromiseAll),
+        OutcomeFinding::UnconfirmedMissing(records) => say!(
             text,
             NoPromiseGone,
             n = records.len(),
             records = names(records)
         ),
-        Finding::UnconfirmedNotAppended { records, at } => say!(
-            text,
-            NoPromiseNotAppended,
-            records = names(records),
-            at = duration(*at)
-        ),
-        Finding::SentToSilentBroker { broker, records } => {
-            say!(text, SentToSilentBroker, broker, records = names(records))
+        OutcomeFinding::Lost(records) => {
+            say!(text, Lost, n = records.len(), records = names(records))
         }
-        Finding::UnconfirmedRejected(records, misdirection) => {
-            let why = failure::misdirection_clause(text, *misdirection);
-            say!(text, NoPromiseRejected, records = names(records), why)
-        }
-        Finding::Lost(records) => say!(text, Lost, n = records.len(), records = names(records)),
-        Finding::LostVisible(records) => say!(
+        OutcomeFinding::LostVisible(records) => say!(
             text,
             LostVisible,
             n = records.len(),
             records = names(records)
         ),
-        Finding::LostInitial(ranges) => {
+        OutcomeFinding::LostInitial(ranges) => {
             let ranges = ranges.iter().map(Arg::from);
             let n: u64 = ranges.clone().map(|range| range.count()).sum();
             let offsets = list(text, ranges.map(|range| range.write(text)).collect());
             say!(text, LostInitial, n, offsets)
         }
-        Finding::HitLimit(end) => describe_simulation_limit(text, *end),
-        _ => unreachable!("`sentence` passes only this subject's findings"),
+        OutcomeFinding::HitLimit(end) => describe_simulation_limit(text, *end),
     }
 }
 

@@ -1,16 +1,16 @@
 //! Words the harms to records other than a loss.
 
-use highwater_summary::Finding;
+use highwater_summary::RecordFinding;
 
 use crate::arg::{Arg, broker_list};
 use crate::impact::duration;
 use crate::{Key, Text, say};
 
 /// Says why logs differ, or why records were duplicated, reordered, skipped or removed.
-pub fn describe(text: &Text, finding: &Finding) -> String {
+pub fn describe(text: &Text, finding: &RecordFinding) -> String {
     let names = Arg::RecordList;
     match finding {
-        Finding::HasOtherRecords { brokers, leader } => {
+        RecordFinding::HasOtherRecords { brokers, leader } => {
             say!(
                 text,
                 LogsOtherRecords,
@@ -18,14 +18,14 @@ pub fn describe(text: &Text, finding: &Finding) -> String {
                 leader
             )
         }
-        Finding::UncomparedEpochs => say!(text, LogsUncomparedEpochs),
-        Finding::KeptUnknownEpoch => say!(text, LogsKeptUnknownEpoch),
-        Finding::UncheckedFetches => say!(text, LogsUncheckedFetches),
-        Finding::DifferedAtStart => say!(text, LogsDifferedAtStart),
-        Finding::CutByPowerLoss { broker, leo } => {
+        RecordFinding::UncomparedEpochs => say!(text, LogsUncomparedEpochs),
+        RecordFinding::KeptUnknownEpoch => say!(text, LogsKeptUnknownEpoch),
+        RecordFinding::UncheckedFetches => say!(text, LogsUncheckedFetches),
+        RecordFinding::DifferedAtStart => say!(text, LogsDifferedAtStart),
+        RecordFinding::CutByPowerLoss { broker, leo } => {
             say!(text, LogsCutByPowerLoss, broker, offset = leo)
         }
-        &Finding::UnrecognizedRetry {
+        &RecordFinding::UnrecognizedRetry {
             idempotence_off,
             is_scripted,
         } => {
@@ -40,26 +40,25 @@ pub fn describe(text: &Text, finding: &Finding) -> String {
                 say!(text, DuplicatedWhy, sender)
             }
         }
-        &Finding::Overtaken {
+        &RecordFinding::Overtaken {
             in_flight: n @ 2..,
             idempotence: false,
         } => say!(text, ReorderedInFlight, n),
-        Finding::Overtaken { .. } => say!(text, VerdictReorderedWhy),
-        Finding::TimedOutAndRetried { copies, timeout } => say!(
+        RecordFinding::Overtaken { .. } => say!(text, VerdictReorderedWhy),
+        RecordFinding::TimedOutAndRetried { copies, timeout } => say!(
             text,
             DuplicatedByTimeout,
             n = copies,
             time = duration(*timeout)
         ),
-        Finding::PositionPassed(n) => say!(text, VerdictSkippedWhy, n),
-        Finding::ResetToLatest(reset) => say!(text, SkippedByReset, offset = reset.to),
-        Finding::ReadAgain(reset, records) => {
+        RecordFinding::PositionPassed(n) => say!(text, VerdictSkippedWhy, n),
+        RecordFinding::ResetToLatest(reset) => say!(text, SkippedByReset, offset = reset.to),
+        RecordFinding::ReadAgain(reset, records) => {
             say!(text, ReadAgain, offset = reset.to, records = names(records))
         }
-        Finding::Deleted(records) => say!(text, VerdictDeleted, records = names(records)),
-        Finding::Aborted(records) => say!(text, VerdictAborted, records = names(records)),
-        Finding::LatestOffsetFell { from, to } => say!(text, LatestFell, from, to),
-        Finding::StaleLatestOffset => say!(text, WhyStaleLatest),
-        _ => unreachable!("`sentence` passes only this subject's findings"),
+        RecordFinding::Deleted(records) => say!(text, VerdictDeleted, records = names(records)),
+        RecordFinding::Aborted(records) => say!(text, VerdictAborted, records = names(records)),
+        RecordFinding::LatestOffsetFell { from, to } => say!(text, LatestFell, from, to),
+        RecordFinding::StaleLatestOffset => say!(text, WhyStaleLatest),
     }
 }

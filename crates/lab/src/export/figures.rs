@@ -11,8 +11,8 @@ use highwater_i18n::answer::{self, Part};
 use highwater_i18n::arg::millis;
 use highwater_i18n::warnings::{WarningSeverity, script_warnings};
 use highwater_i18n::{Text, prevention, say};
-use highwater_summary::Finding;
 use highwater_summary::prevention::Prevention;
+use highwater_summary::{Finding, NoteFinding};
 
 use super::messages;
 use super::options::ExportOptions;
@@ -268,7 +268,7 @@ fn draw_outcome_summary(
     let parts = Part::ALL.map(|part| answer::format_part(text, result.answer(), part));
     let mut cause = answer::short_cause(text, result.answer());
     // Omit the hint to send a record, because a picture has no controls.
-    if !has_cause || result.answer().reasons == [Finding::SendHint] {
+    if !has_cause || result.answer().reasons == [Finding::Note(NoteFinding::SendHint)] {
         cause.clear();
     }
 

@@ -11,7 +11,7 @@ use crate::cause::{
     faults_that_excluded, faults_that_prolonged,
 };
 use crate::facts::{Facts, LONG_WAIT};
-use crate::finding::{Finding, NamedFault};
+use crate::finding::{Finding, NamedFault, OutageFinding};
 use crate::index::Fault;
 use crate::interval::{Interval, subtract_intervals, total_length, within};
 use crate::outages::{Service, ServiceOutage};
@@ -315,7 +315,7 @@ impl<'a> UnnamedFaults<'a> {
     ) -> Vec<Finding> {
         let mut name = |wanted: &[&Interval<Fault>]| {
             let faults = self.take(wanted);
-            (!faults.is_empty()).then_some(Finding::Faults(faults))
+            (!faults.is_empty()).then_some(Finding::Outage(OutageFinding::Faults(faults)))
         };
 
         let mut findings = Vec::new();
@@ -344,11 +344,11 @@ pub(crate) fn explain_outage(
 
     let mut unnamed = UnnamedFaults::new(facts, true);
     let tell = |cause: &WaitCause| {
-        let finding = Finding::Delayed {
+        let finding = Finding::Outage(OutageFinding::Delayed {
             faults: unnamed.take(&faults_behind(facts, cause)),
             traffic: (!outage.is_idle).then(|| waiting_clients(waits, cause, traffic)),
             cause: cause.clone(),
-        };
+        });
         (cause.start(), finding)
     };
     let past = causes.into_iter().map(tell).collect();
@@ -388,11 +388,11 @@ pub(super) fn explain_delays(
                 (chosen.is_outage && chosen.traffic != other).then_some(outage.start)
             };
             broken.extend(faults);
-            lasting.push(Finding::StillBlocked {
+            lasting.push(Finding::Outage(OutageFinding::StillBlocked {
                 writes: since(&delays.writes, Traffic::Reads),
                 reads: since(&delays.reads, Traffic::Writes),
                 cause: chosen.cause,
-            });
+            }));
         } else {
             let start = chosen.cause.start();
             let services = [&delays.writes, &delays.reads];
@@ -401,11 +401,11 @@ pub(super) fn explain_delays(
             } else {
                 waiting_clients(delays.waits, &chosen.cause, chosen.traffic)
             };
-            let finding = Finding::Delayed {
+            let finding = Finding::Outage(OutageFinding::Delayed {
                 faults: unnamed.take(&faults),
                 traffic: (!chosen.is_idle).then_some(traffic),
                 cause: chosen.cause,
-            };
+            });
             past.push((start, finding));
         }
     }
@@ -432,8 +432,13 @@ mod tests {
 
     /// A finding's faults, such as "Crash 1", or else its kind.
     fn outline(finding: &Finding) -> String {
-        let (Finding::Delayed { faults, .. } | Finding::Faults(faults)) = finding else {
-            return variant(finding);
+        let faults = match finding {
+            Finding::Outage(
+                OutageFinding::Delayed { faults, .. } | OutageFinding::Faults(faults),
+            ) => faults,
+            Finding::Outage(it) => return variant(it),
+            Finding::Loss(it) => return variant(it),
+            other => return variant(other),
         };
         let name = |named: &NamedFault| match named.fault {
             Fault::Broker(id, kind) => format!("{} {id}", variant(&kind)),

@@ -17,7 +17,7 @@ use super::{Answer, Data, Part, Period, initial_records, notes, repair};
 use crate::cause::WaitCause;
 use crate::delay::{RecordWait, longest_wait_outside_outages};
 use crate::facts::{Facts, LONG_WAIT};
-use crate::finding::Finding;
+use crate::finding::{Finding, NoteFinding, OutageFinding, OutcomeFinding};
 use crate::outages::{Service, ServiceOutage};
 
 /// The limit applies to writes and to reads separately. The longest outages are listed.
@@ -27,7 +27,7 @@ const MAX_LISTED_OUTAGES: usize = 8;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Details {
     /// The headline: a statement that nothing was lost, where true, followed by the worst problem.
-    /// If the only disruptions were planned leader changes, [`Finding::NoOutage`] takes the
+    /// If the only disruptions were planned leader changes, [`NoteFinding::NoOutage`] takes the
     /// problem's place.
     pub title: Vec<Finding>,
     /// The causes of the problem in the title, then other problems with their causes, then notes.
@@ -48,7 +48,7 @@ impl Details {
         let mut title = Vec::new();
         title.extend(no_loss_finding(facts, data, uneventful));
         if uneventful && has_only_handovers(facts) {
-            title.push(Finding::NoOutage);
+            title.push(Finding::Note(NoteFinding::NoOutage));
         }
         title.extend(problems.next());
 
@@ -77,7 +77,10 @@ pub(super) fn other_durations(answer: &Answer) -> Vec<Finding> {
         let all = answer.durations(service);
         let shown = answer.client_delay(service);
         if all.iter().any(|delay| Some(*delay) != shown) {
-            findings.push(Finding::Durations(service, all.to_vec()));
+            findings.push(Finding::Outage(OutageFinding::Durations(
+                service,
+                all.to_vec(),
+            )));
         }
     }
     findings
@@ -108,18 +111,20 @@ fn problem_findings(
     }
     findings.extend(outlook_finding(facts, delays));
 
-    findings.extend(facts.run.rejected_markers().map(Finding::MarkerRejected));
+    let markers = facts.run.rejected_markers();
+    findings.extend(markers.map(NoteFinding::MarkerRejected).map(Finding::Note));
     findings.extend(failed_send_findings(facts, writes.outages));
     findings.extend(notes::controller_down_finding(facts, &findings));
     findings.extend(notes::unfinished_step_findings(facts));
     findings.extend(initial_records::explain_wait(facts, reads));
     findings.extend(wait_findings(facts, writes, reads));
-    findings.extend(repair::find(facts, delays).map(Finding::MustRecover));
+    findings.extend(
+        repair::find(facts, delays).map(|it| Finding::Outage(OutageFinding::MustRecover(it))),
+    );
 
     findings.extend(leader_lost_contact_findings(facts).unwrap_or_default());
-    findings.extend(kept_acknowledging_findings(facts, &|record| {
-        record.lost.is_none()
-    }));
+    let kept = kept_acknowledging_findings(facts, &|record| record.lost.is_none());
+    findings.extend(kept.into_iter().map(Finding::Loss));
     findings.extend(endangered_records_findings(facts));
     findings.extend(notes::unenforced_min_isr_finding(facts));
     findings
@@ -144,17 +149,20 @@ fn no_loss_finding(facts: Facts<'_>, data: &Data, uneventful: bool) -> Option<Fi
             .iter()
             .all(|r| r.acknowledged.is_some() && !facts.is_aborted(r));
 
-    Some(match data {
+    let finding = match data {
         Data::Lost { .. } | Data::MarkerLost { .. } | Data::LogsDiffer(_) | Data::Incomplete => {
             return None;
         }
-        _ if records.is_empty() => Finding::Data(Data::NothingSent),
-        Data::Unconfirmed if uneventful => Finding::Data(Data::Unconfirmed),
-        _ if dropped_some => Finding::NoAcknowledgedLoss,
-        _ if facts.final_cluster().acting_leader().is_none() => Finding::Data(Data::NothingLostYet),
-        _ if uneventful && all_readable => Finding::Survived(records.len()),
-        _ => Finding::Data(Data::NothingLost),
-    })
+        _ if records.is_empty() => OutcomeFinding::Data(Data::NothingSent),
+        Data::Unconfirmed if uneventful => OutcomeFinding::Data(Data::Unconfirmed),
+        _ if dropped_some => OutcomeFinding::NoAcknowledgedLoss,
+        _ if facts.final_cluster().acting_leader().is_none() => {
+            OutcomeFinding::Data(Data::NothingLostYet)
+        }
+        _ if uneventful && all_readable => OutcomeFinding::Survived(records.len()),
+        _ => OutcomeFinding::Data(Data::NothingLost),
+    };
+    Some(Finding::Outcome(finding))
 }
 
 /// Reports the longest outage and others of a second or more, each with its causes. Skips an outage
@@ -176,14 +184,14 @@ fn service_outage_findings(
             continue;
         }
 
-        findings.push(Finding::Outage {
+        findings.push(Finding::Outage(OutageFinding::Outage {
             part: service.part(),
             period: outage.period,
             is_idle: outage.is_idle,
             is_longest,
             only_acks_all: service.part() == Part::Writes
                 && facts.has_weaker_ack_during(outage.period),
-        });
+        }));
         findings.extend(cause_findings(&outage.causes));
     }
     findings
@@ -233,13 +241,13 @@ fn describe_wait(
     wait: RecordWait<'_>,
     causes: &[WaitCause],
 ) -> Vec<Finding> {
-    let mut findings = vec![Finding::Waited {
+    let mut findings = vec![Finding::Outage(OutageFinding::Waited {
         part,
         record: wait.record,
         period: wait.period,
-    }];
+    })];
     if wait.is_due_to_no_batching(facts) {
-        findings.push(Finding::Unbatched);
+        findings.push(Finding::Outage(OutageFinding::Unbatched));
     }
     findings.extend(cause_findings(causes));
     findings
@@ -249,5 +257,7 @@ fn describe_wait(
 fn cause_findings(causes: &[WaitCause]) -> impl Iterator<Item = Finding> {
     let mut causes = causes.to_vec();
     causes.sort_by_cached_key(WaitCause::start);
-    causes.into_iter().map(Finding::Because)
+    causes
+        .into_iter()
+        .map(|it| Finding::Outage(OutageFinding::Because(it)))
 }

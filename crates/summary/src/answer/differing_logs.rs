@@ -6,18 +6,18 @@ use highwater_core::kafka::rules::{Rules, Truncation};
 use highwater_core::sim;
 
 use crate::facts::Facts;
-use crate::finding::Finding;
+use crate::finding::RecordFinding;
 use crate::logs::LogDifference;
 
 /// A rerun may have this many events more than twice those of the run.
 const SPARE_EVENTS: u32 = 10_000;
 
 /// Says who differs from whom and, if that is known, why.
-pub(super) fn explain(facts: Facts<'_>, difference: &LogDifference) -> Vec<Finding> {
+pub(super) fn explain(facts: Facts<'_>, difference: &LogDifference) -> Vec<RecordFinding> {
     let why = old_truncation_rule(facts, difference)
         .or_else(|| typed_difference(facts, difference))
         .or_else(|| power_loss(facts, difference));
-    let who = Finding::HasOtherRecords {
+    let who = RecordFinding::HasOtherRecords {
         brokers: difference.brokers.clone(),
         leader: difference.leader,
     };
@@ -26,7 +26,7 @@ pub(super) fn explain(facts: Facts<'_>, difference: &LogDifference) -> Vec<Findi
 
 /// Blames the release's way of truncating, if the first release with a newer one ends with equal
 /// logs.
-fn old_truncation_rule(facts: Facts<'_>, difference: &LogDifference) -> Option<Finding> {
+fn old_truncation_rule(facts: Facts<'_>, difference: &LogDifference) -> Option<RecordFinding> {
     let rule = |release: &Release| Rules::of_release(*release).truncation;
     let own = facts.settings().rules.truncation;
     let mut newer: Vec<Release> = Release::all().filter(|it| rule(it) > own).collect();
@@ -36,9 +36,9 @@ fn old_truncation_rule(facts: Facts<'_>, difference: &LogDifference) -> Option<F
         .into_iter()
         .find(|release| ends_with_equal_logs(facts, *release, difference))?;
     Some(match rule(&fix) {
-        Truncation::LeaderEpochAndOffset => Finding::KeptUnknownEpoch,
-        Truncation::InFetch => Finding::UncheckedFetches,
-        Truncation::HighWatermark | Truncation::LeaderEpoch => Finding::UncomparedEpochs,
+        Truncation::LeaderEpochAndOffset => RecordFinding::KeptUnknownEpoch,
+        Truncation::InFetch => RecordFinding::UncheckedFetches,
+        Truncation::HighWatermark | Truncation::LeaderEpoch => RecordFinding::UncomparedEpochs,
     })
 }
 
@@ -60,7 +60,7 @@ fn ends_with_equal_logs(facts: Facts<'_>, release: Release, difference: &LogDiff
 }
 
 /// Blames the start section, if each side still has what it gave them at the first such offset.
-fn typed_difference(facts: Facts<'_>, difference: &LogDifference) -> Option<Finding> {
+fn typed_difference(facts: Facts<'_>, difference: &LogDifference) -> Option<RecordFinding> {
     let start = facts.run.scenario.start.as_ref()?;
     let offset = difference.offsets.first()?.start;
     let typed_epoch = |id| {
@@ -75,11 +75,11 @@ fn typed_difference(facts: Facts<'_>, difference: &LogDifference) -> Option<Find
     let mut others = difference.brokers.iter().filter_map(typed_epoch);
     others
         .any(|epoch| epoch != of_leader)
-        .then_some(Finding::DifferedAtStart)
+        .then_some(RecordFinding::DifferedAtStart)
 }
 
 /// Blames the last power failure that cut one of the logs back to where they differ.
-fn power_loss(facts: Facts<'_>, difference: &LogDifference) -> Option<Finding> {
+fn power_loss(facts: Facts<'_>, difference: &LogDifference) -> Option<RecordFinding> {
     let offset = difference.offsets.first()?.start;
     let mut events = facts.run.events.iter().rev();
     events.find_map(|event| match event.kind {
@@ -91,7 +91,7 @@ fn power_loss(facts: Facts<'_>, difference: &LogDifference) -> Option<Finding> {
         } if leo == offset
             && (broker == difference.leader || difference.brokers.contains(broker)) =>
         {
-            Some(Finding::CutByPowerLoss { broker, leo })
+            Some(RecordFinding::CutByPowerLoss { broker, leo })
         }
         _ => None,
     })

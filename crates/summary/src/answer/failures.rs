@@ -16,7 +16,9 @@ use highwater_core::sim::impact::{Blocker, Delivery, Write};
 use super::Misdirection;
 use crate::cause::explain;
 use crate::facts::{Facts, NOTICEABLE};
-use crate::finding::{Expiry, Finding, IsrShortfall, Records, SendLimit};
+use crate::finding::{
+    Expiry, FailureFinding, Finding, IsrShortfall, OutageFinding, Records, SendLimit,
+};
 use crate::outages::ServiceOutage;
 use crate::send_failure::SendFailure;
 use crate::setting_names::{DELIVERY_TIMEOUT, REQUEST_TIMEOUT};
@@ -128,10 +130,10 @@ impl<'a> FailureGroup<'a> {
     }
 
     /// Names the error and the limit that ran out, and min ISR if it rejected most of the group.
-    fn describe(&self, facts: Facts<'_>) -> Vec<Finding> {
+    fn describe(&self, facts: Facts<'_>) -> Vec<FailureFinding> {
         let records = self.records();
         if self.first().is_discarded() {
-            return vec![Finding::Discarded(records)];
+            return vec![FailureFinding::Discarded(records)];
         }
 
         let limit = self.limit(facts);
@@ -142,20 +144,20 @@ impl<'a> FailureGroup<'a> {
             && is_rejected
             && self.0.iter().all(|it| it.record.appended.is_empty())
         {
-            return vec![Finding::RejectedBelowMinIsr {
+            return vec![FailureFinding::RejectedBelowMinIsr {
                 records,
                 shortfall: *shortfall,
                 limit,
             }];
         }
 
-        let rejection = rejected.map(|(rejected, shortfall)| Finding::AttemptsRejected {
+        let rejection = rejected.map(|(rejected, shortfall)| FailureFinding::AttemptsRejected {
             is_whole_group: rejected == records,
             records: rejected,
             shortfall,
         });
         let error = match (self.first().write.delivery, limit) {
-            (Delivery::Failed(outcome), _) => Some(Finding::Failed {
+            (Delivery::Failed(outcome), _) => Some(FailureFinding::Failed {
                 records,
                 outcome,
                 is_rejected,
@@ -163,7 +165,9 @@ impl<'a> FailureGroup<'a> {
                 timeout: self.shared(|it| it.timeout),
                 limit,
             }),
-            (_, Some(SendLimit::Timeout(expiry))) => Some(Finding::TimedOut(records, expiry)),
+            (_, Some(SendLimit::Timeout(expiry))) => {
+                Some(FailureFinding::TimedOut(records, expiry))
+            }
             _ => None,
         };
         error.into_iter().chain(rejection).collect()
@@ -175,10 +179,11 @@ impl<'a> FailureGroup<'a> {
 pub fn failed_send_findings(facts: Facts<'_>, outages: &[ServiceOutage]) -> Vec<Finding> {
     let mut findings = Vec::new();
     for group in group_failures(facts) {
-        findings.extend(group.describe(facts));
+        findings.extend(group.describe(facts).into_iter().map(Finding::Failure));
         let hidden = group.0.iter().filter_map(|it| it.hidden_error(facts));
         let hidden: BTreeSet<KafkaError> = hidden.collect();
-        findings.extend(hidden.into_iter().map(Finding::OnlyRetried));
+        let retried = hidden.into_iter().map(FailureFinding::OnlyRetried);
+        findings.extend(retried.map(Finding::Failure));
         findings.extend(explain_wait(facts, outages, group.first().write));
 
         let unknown = sorted(
@@ -187,7 +192,10 @@ pub fn failed_send_findings(facts: Facts<'_>, outages: &[ServiceOutage]) -> Vec<
                 .iter()
                 .filter(|it| it.kind == Some(SendFailure::Unknown)),
         );
-        findings.extend((!unknown.is_empty()).then_some(Finding::PossiblyWritten(unknown)));
+        findings.extend(
+            (!unknown.is_empty())
+                .then_some(Finding::Failure(FailureFinding::PossiblyWritten(unknown))),
+        );
     }
     findings
 }
@@ -216,13 +224,13 @@ pub fn main_failure_findings(
         }
     }
     if !groups.is_empty() {
-        findings.push(Finding::FailedInBrief {
+        findings.push(FailureFinding::FailedInBrief {
             records: sorted(groups.iter().flat_map(|group| &group.0)),
             errors: groups.iter().map(|it| it.first().write.delivery).collect(),
             timeouts,
         });
     }
-    findings
+    findings.into_iter().map(Finding::Failure).collect()
 }
 
 fn met_outage(write: &Write, outages: &[ServiceOutage]) -> bool {
@@ -377,5 +385,5 @@ fn explain_wait(facts: Facts<'_>, outages: &[ServiceOutage], write: &Write) -> O
     if is_brief || is_reported {
         return None;
     }
-    explain(facts, &hold.into()).map(Finding::Because)
+    explain(facts, &hold.into()).map(|it| Finding::Outage(OutageFinding::Because(it)))
 }

@@ -9,7 +9,7 @@ use super::Period;
 use super::service::ServiceDelays;
 use crate::cause::{WaitCause, causes_of, conclude};
 use crate::facts::{Facts, SHORTEST_STALL};
-use crate::finding::Finding;
+use crate::finding::{Finding, OutageFinding};
 use crate::interval::within;
 use crate::outages::Service;
 use crate::trial::RelativeOutcome;
@@ -45,21 +45,25 @@ pub(super) fn wait_finding(facts: Facts<'_>) -> Option<Finding> {
             offsets.start = wait.offsets.start;
         }
     }
-    Some(Finding::InitialHidden {
+    Some(Finding::Outage(OutageFinding::InitialHidden {
         offsets,
         period,
         is_dropped: longest.is_dropped,
-    })
+    }))
 }
 
 /// The [`wait_finding`] with its causes, for the full verdict.
 pub(super) fn explain_wait(facts: Facts<'_>, reads: &ServiceDelays<'_>) -> Vec<Finding> {
-    let Some(finding @ Finding::InitialHidden { period, .. }) = wait_finding(facts) else {
+    let Some(finding @ Finding::Outage(OutageFinding::InitialHidden { period, .. })) =
+        wait_finding(facts)
+    else {
         return Vec::new();
     };
     let mut causes = causes(facts, reads.periods, period);
     causes.sort_by_cached_key(WaitCause::start);
-    let causes = causes.into_iter().map(Finding::Because);
+    let causes = causes
+        .into_iter()
+        .map(|it| Finding::Outage(OutageFinding::Because(it)));
     [finding].into_iter().chain(causes).collect()
 }
 

@@ -8,7 +8,7 @@ use highwater_core::sim::impact::{Blocker, Outage};
 
 use super::ack::Ack;
 use crate::facts::{Facts, NOTICEABLE};
-use crate::finding::Finding;
+use crate::finding::{Finding, LossFinding, NoteFinding, OutageFinding};
 use crate::index::{ClusterStatus, Election, ElectionKind, ReplicaRole};
 use crate::timeout::Timeout;
 
@@ -79,13 +79,13 @@ pub fn leader_lost_contact_findings(facts: Facts<'_>) -> Option<Vec<Finding>> {
         .filter(|id| status.is_cut(Node::Broker(*id), Node::Broker(broker)))
         .collect();
 
-    let mut findings = vec![Finding::LeaderLostContact {
+    let mut findings = vec![Finding::Outage(OutageFinding::LeaderLostContact {
         broker,
         at,
         timeout: Timeout::session_timeout(facts.settings()),
-    }];
+    })];
     if !cut_off.is_empty() {
-        findings.push(Finding::CutOffFromFollowers(cut_off));
+        findings.push(Finding::Outage(OutageFinding::CutOffFromFollowers(cut_off)));
     }
     Some(findings)
 }
@@ -94,12 +94,12 @@ pub fn leader_lost_contact_findings(facts: Facts<'_>) -> Option<Vec<Finding>> {
 pub fn kept_acknowledging_findings(
     facts: Facts<'_>,
     wanted: &dyn Fn(&RecordVerdict) -> bool,
-) -> Vec<Finding> {
+) -> Vec<LossFinding> {
     let mut findings = Vec::new();
     for broker in facts.run.scenario.all_replicas() {
         let records = facts
             .records(&|record| was_acked_by_stale_leader(facts, record, broker) && wanted(record));
-        findings.extend(records.map(|records| Finding::KeptAcknowledging { broker, records }));
+        findings.extend(records.map(|records| LossFinding::KeptAcknowledging { broker, records }));
     }
     findings
 }
@@ -131,15 +131,15 @@ pub fn handover_finding(facts: Facts<'_>) -> Option<Finding> {
     let time = waits.iter().map(|wait| wait.length()).max()?;
 
     Some(match waits[..] {
-        [only] => Finding::Handover {
+        [only] => Finding::Note(NoteFinding::Handover {
             broker: only.held_by()?.brokers().iter().next()?,
             at: only.start,
             time,
-        },
-        _ => Finding::Handovers {
+        }),
+        _ => Finding::Note(NoteFinding::Handovers {
             count: waits.len(),
             time,
-        },
+        }),
     })
 }
 
@@ -147,9 +147,9 @@ pub fn handover_finding(facts: Facts<'_>) -> Option<Finding> {
 pub fn last_known_leader_election(facts: Facts<'_>) -> Option<(Millis, Finding)> {
     let mut elections = facts.index.elections();
     let election = elections.find(|it| it.kind == ElectionKind::LastKnownLeader)?;
-    let finding = Finding::ElectedLastKnownLeader {
+    let finding = Finding::Loss(LossFinding::ElectedLastKnownLeader {
         broker: election.winner,
         is_unclean_off: election.had_unclean_off(facts.run),
-    };
+    });
     Some((election.at, finding))
 }

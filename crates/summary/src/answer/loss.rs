@@ -19,7 +19,7 @@ use super::Misdirection;
 use super::ack::Ack;
 use super::leader_changes::{kept_acknowledging_findings, was_acked_by_stale_leader};
 use crate::facts::Facts;
-use crate::finding::{CommitObstacle, Finding, Records};
+use crate::finding::{CommitObstacle, Finding, LossFinding, Records};
 use crate::index::ElectionKind;
 use crate::interval::Period;
 use crate::losses::{self, LossCauses, UnnamedLoss};
@@ -58,7 +58,7 @@ enum LossCause {
 
 /// Explains the loss of the sorted records `lost` and of any initial records. The result is empty
 /// only if there are none of either.
-pub fn explain_losses(facts: Facts<'_>, lost: &[u64]) -> Vec<Finding> {
+pub fn explain_losses(facts: Facts<'_>, lost: &[u64]) -> Vec<LossFinding> {
     let losses = Losses::new(facts, lost);
     let mut groups = losses.group_by_cause(lost);
     // The largest loss comes first, because a page may show no other cause.
@@ -89,7 +89,7 @@ pub fn explain_losses(facts: Facts<'_>, lost: &[u64]) -> Vec<Finding> {
                 .any(|lost| lost.start < gap.offsets.end && gap.offsets.start < lost.end)
         });
     if let Some(gap) = gap {
-        causes.insert(causes.len().min(1), Finding::StartedWithout(gap));
+        causes.insert(causes.len().min(1), LossFinding::StartedWithout(gap));
     }
 
     // These come last, so that the short answer first has a cause for each record.
@@ -178,10 +178,10 @@ impl LossGroup<'_> {
 
     /// The unclean election that dropped uncommitted records. It is only their second cause, because
     /// a clean election may drop them too.
-    fn unclean_election(&self) -> Option<Finding> {
+    fn unclean_election(&self) -> Option<LossFinding> {
         let next = self.successor()?;
         next.is(ElectionKind::Unclean)
-            .then_some(Finding::ElectedUncleanly(next.leader))
+            .then_some(LossFinding::ElectedUncleanly(next.leader))
     }
 }
 
@@ -300,22 +300,22 @@ impl<'a> Losses<'a> {
     }
 
     /// Returns at least one finding.
-    fn describe(&self, group: &LossGroup<'_>) -> Vec<Finding> {
+    fn describe(&self, group: &LossGroup<'_>) -> Vec<LossFinding> {
         let records = group.records.clone();
         let finding = match group.cause {
-            LossCause::MistakenForRetry => Finding::MistakenForRetry(records),
-            LossCause::NotAppended(Some(why)) => Finding::UnconfirmedRejected(records, why),
-            LossCause::NotAppended(None) => Finding::UnconfirmedNotAppended {
+            LossCause::MistakenForRetry => LossFinding::MistakenForRetry(records),
+            LossCause::NotAppended(Some(why)) => LossFinding::UnconfirmedRejected(records, why),
+            LossCause::NotAppended(None) => LossFinding::UnconfirmedNotAppended {
                 records,
                 at: group.first.sent.at,
             },
             LossCause::SentToSilentBroker(broker) => {
-                Finding::SentToSilentBroker { broker, records }
+                LossFinding::SentToSilentBroker { broker, records }
             }
-            LossCause::StaleAck(broker) => Finding::StaleLeaderAck { broker, records },
-            LossCause::StaleCommit(broker) => Finding::KeptAcknowledging { broker, records },
-            LossCause::StaleAppend(broker) => Finding::StaleLeaderAppend { broker, records },
-            LossCause::EarlyAck { crashed, successor } => Finding::EarlyAck {
+            LossCause::StaleAck(broker) => LossFinding::StaleLeaderAck { broker, records },
+            LossCause::StaleCommit(broker) => LossFinding::KeptAcknowledging { broker, records },
+            LossCause::StaleAppend(broker) => LossFinding::StaleLeaderAppend { broker, records },
+            LossCause::EarlyAck { crashed, successor } => LossFinding::EarlyAck {
                 records,
                 crashed,
                 successor: successor
@@ -323,7 +323,7 @@ impl<'a> Losses<'a> {
                     .map(|next| next.leader),
                 hold: successor.and_then(|next| self.obstacle(group, next)),
             },
-            LossCause::Uncommitted(next) => Finding::Uncommitted {
+            LossCause::Uncommitted(next) => LossFinding::Uncommitted {
                 is_unconfirmed: records.iter().all(|record| {
                     self.facts
                         .is_unconfirmed(&self.facts.verdict.records[*record as usize - 1])
@@ -332,7 +332,7 @@ impl<'a> Losses<'a> {
                 hold: self.obstacle(group, next),
             },
             LossCause::NoElectableCopy if let Some(found) = self.destruction(group.first) => found,
-            LossCause::NoElectableCopy => Finding::NoElectableCopy {
+            LossCause::NoElectableCopy => LossFinding::NoElectableCopy {
                 wiped: self.wiped_holder(group.first.record),
             },
             LossCause::Takeover(takeover) => {
@@ -362,7 +362,7 @@ impl<'a> Losses<'a> {
     }
 
     /// The damage that had destroyed every copy of `record` when it was lost.
-    fn destruction(&self, record: &RecordVerdict) -> Option<Finding> {
+    fn destruction(&self, record: &RecordVerdict) -> Option<LossFinding> {
         let append = record.appended.last()?;
         let events = self.facts.events_until(record.lost?.at);
 
@@ -399,7 +399,7 @@ impl<'a> Losses<'a> {
     }
 
     /// Returns at least one finding if initial records were lost.
-    fn explain_initial_loss(&self) -> Vec<Finding> {
+    fn explain_initial_loss(&self) -> Vec<LossFinding> {
         let Some(lost) = self.facts.verdict.lost_initial.first() else {
             return Vec::new();
         };
@@ -408,8 +408,8 @@ impl<'a> Losses<'a> {
         }
 
         match self.facts.final_cluster().acting_leader() {
-            Some(leader) => vec![Finding::LeaderLacksInitial(leader.id)],
-            None => vec![Finding::NoElectableCopy { wiped: None }],
+            Some(leader) => vec![LossFinding::LeaderLacksInitial(leader.id)],
+            None => vec![LossFinding::NoElectableCopy { wiped: None }],
         }
     }
 }
@@ -456,15 +456,16 @@ pub fn lossless_election(facts: Facts<'_>, period: Period) -> Option<(Millis, Fi
     facts.index.elections().find_map(|election| {
         let broker = election.winner;
         let at = facts.event(election.event).at;
-        match election.kind {
+        let finding = match election.kind {
             _ if !(period.start..=period.end_or_forever()).contains(&at) => None,
             // The previous leader's re-election needs neither ELR nor unclean election.
             _ if election.predecessor == Some(broker) => None,
             // The controller can elect a broker whose failure it has yet to notice.
             _ if facts.index.at(at).is_away(broker) => None,
-            ElectionKind::FromElr => Some((at, Finding::ElectedFromElr(broker))),
-            ElectionKind::Unclean => Some((at, Finding::ElectedUncleanly(broker))),
+            ElectionKind::FromElr => Some(LossFinding::ElectedFromElr(broker)),
+            ElectionKind::Unclean => Some(LossFinding::ElectedUncleanly(broker)),
             ElectionKind::Handover | ElectionKind::FromIsr | ElectionKind::LastKnownLeader => None,
-        }
+        };
+        Some((at, Finding::Loss(finding?)))
     })
 }

@@ -12,7 +12,7 @@ use super::loss::has_lost_committed_records;
 use crate::consumer_reset::ConsumerReset;
 use crate::exit::BrokerExit;
 use crate::facts::{Facts, NOTICEABLE};
-use crate::finding::Finding;
+use crate::finding::{Finding, NoteFinding, OutageFinding, OutcomeFinding, RecordFinding};
 
 /// Returns informational findings. A run without problems (`uneventful`) also gets details such as
 /// its latency.
@@ -22,17 +22,19 @@ pub fn informational_findings(facts: Facts<'_>, uneventful: bool) -> impl Iterat
         open_transaction_finding(facts),
         facts
             .records(&|r| r.deleted.is_some())
-            .map(Finding::Deleted),
+            .map(|it| Finding::Record(RecordFinding::Deleted(it))),
         finished_reassignment_finding(facts),
         handover_finding(facts),
         acks_zero_finding(facts),
-        forces_event_order(facts).then_some(Finding::ForcedOrder),
+        forces_event_order(facts).then_some(Finding::Note(NoteFinding::ForcedOrder)),
     ];
     if uneventful {
         notes.extend([
             latency_finding(facts),
             smallest_isr_commit_finding(facts),
-            facts.has_no_records().then_some(Finding::SendHint),
+            facts
+                .has_no_records()
+                .then_some(Finding::Note(NoteFinding::SendHint)),
         ]);
     }
     notes.into_iter().flatten()
@@ -41,7 +43,7 @@ pub fn informational_findings(facts: Facts<'_>, uneventful: bool) -> impl Iterat
 /// Reports the records of aborted transactions that remain in the final log.
 pub fn aborted_records_finding(facts: Facts<'_>) -> Option<Finding> {
     let records = facts.records(&|r| facts.is_aborted(r) && r.in_final_log)?;
-    Some(Finding::Aborted(records))
+    Some(Finding::Record(RecordFinding::Aborted(records)))
 }
 
 /// Reports the first reset that took the consumer back to records that it then received again.
@@ -65,17 +67,17 @@ pub fn read_again_finding(facts: Facts<'_>) -> Option<Finding> {
             let is_in = |records: &[u64]| records.binary_search(&it.record).is_ok();
             !it.duplicated && is_in(&earlier) && is_in(&later)
         })?;
-        Some(Finding::ReadAgain(reset, records))
+        Some(Finding::Record(RecordFinding::ReadAgain(reset, records)))
     })
 }
 
 fn open_transaction_finding(facts: Facts<'_>) -> Option<Finding> {
     let open = facts.impact.open_transaction?;
-    Some(Finding::TransactionOpen {
+    Some(Finding::Note(NoteFinding::TransactionOpen {
         number: open.number,
         offset: open.offset,
         expires: open.expires?,
-    })
+    }))
 }
 
 /// Reports how the last reassignment ended, unless one is still in progress.
@@ -88,8 +90,10 @@ pub fn finished_reassignment_finding(facts: Facts<'_>) -> Option<Finding> {
         .rfind(|it| it.before.is_reassigning() || it.before.replicas != it.after.replicas)?;
     let replicas = last.after.replicas.clone();
     Some(match last.reason {
-        ChangeReason::ReassignmentCancelled => Finding::ReassignmentCancelled(replicas),
-        _ => Finding::Reassigned(replicas),
+        ChangeReason::ReassignmentCancelled => {
+            Finding::Note(NoteFinding::ReassignmentCancelled(replicas))
+        }
+        _ => Finding::Note(NoteFinding::Reassigned(replicas)),
     })
 }
 
@@ -98,8 +102,8 @@ pub fn finished_reassignment_finding(facts: Facts<'_>) -> Option<Finding> {
 pub fn acks_zero_finding(facts: Facts<'_>) -> Option<Finding> {
     facts.records(&|r| facts.is_unconfirmed(r))?;
     match facts.records(&|r| facts.is_unconfirmed(r) && !r.in_final_log) {
-        None => Some(Finding::UnconfirmedInLog),
-        Some(_) => Some(Finding::Data(Data::Unconfirmed)),
+        None => Some(Finding::Outcome(OutcomeFinding::UnconfirmedInLog)),
+        Some(_) => Some(Finding::Outcome(OutcomeFinding::Data(Data::Unconfirmed))),
     }
 }
 
@@ -130,17 +134,19 @@ pub fn smallest_isr_commit_finding(facts: Facts<'_>) -> Option<Finding> {
         .copied()
         .collect();
     let brokers = replicas.minus(isr);
-    (!brokers.is_empty()).then(|| Finding::AckedWithout {
-        brokers,
-        copies: isr.len(),
+    (!brokers.is_empty()).then(|| {
+        Finding::Note(NoteFinding::AckedWithout {
+            brokers,
+            copies: isr.len(),
+        })
     })
 }
 
 fn latency_finding(facts: Facts<'_>) -> Option<Finding> {
-    Some(Finding::Latency {
+    Some(Finding::Note(NoteFinding::Latency {
         ack: facts.impact.longest_ack()?.1.duration()?,
         hidden: facts.impact.longest_hidden()?.1.duration()?,
-    })
+    }))
 }
 
 /// Whether the script controls fetches, ISR changes and metadata delivery itself, as the model
@@ -177,9 +183,12 @@ pub fn falling_latest_offset_findings(facts: Facts<'_>) -> Option<Vec<Finding>> 
             // a loss, the log may really be shorter.
             let stale =
                 !facts.settings().rules.offset_not_available && !has_lost_committed_records(facts);
-            let mut findings = vec![Finding::LatestOffsetFell { from, to }];
+            let mut findings = vec![Finding::Record(RecordFinding::LatestOffsetFell {
+                from,
+                to,
+            })];
             if stale {
-                findings.push(Finding::StaleLatestOffset);
+                findings.push(Finding::Record(RecordFinding::StaleLatestOffset));
             }
             return Some(findings);
         }
@@ -194,15 +203,17 @@ pub fn unenforced_min_isr_finding(facts: Facts<'_>) -> Option<Finding> {
     let mut outages = facts.impact.outages.iter();
     outages
         .any(|outage| !outage.stops_writes && outage.wait.length() >= NOTICEABLE)
-        .then_some(Finding::MinIsrUnenforced)
+        .then_some(Finding::Outage(OutageFinding::MinIsrUnenforced))
 }
 
 /// Reports a controller that is down when the run ends, unless a finding that was `said` does.
 pub fn controller_down_finding(facts: Facts<'_>, said: &[Finding]) -> Option<Finding> {
     let is_unsaid =
         facts.index.last().controller_down && !said.iter().any(Finding::is_lack_of_controller);
-    is_unsaid.then(|| Finding::ControllerDown {
-        quorum: !facts.uses_zookeeper(),
+    is_unsaid.then(|| {
+        Finding::Note(NoteFinding::ControllerDown {
+            quorum: !facts.uses_zookeeper(),
+        })
     })
 }
 
@@ -217,7 +228,9 @@ pub fn unfinished_step_findings(facts: Facts<'_>) -> Vec<Finding> {
 
     let mut findings = ignored_start_findings(facts);
     findings.extend(exit_findings(facts));
-    findings.extend((!running.is_empty()).then_some(Finding::ShutdownBlocked(running)));
+    findings.extend(
+        (!running.is_empty()).then_some(Finding::Outage(OutageFinding::ShutdownBlocked(running))),
+    );
     findings.extend(stuck_reassignment_finding(facts));
     findings
 }
@@ -233,7 +246,10 @@ fn exit_findings(facts: Facts<'_>) -> Vec<Finding> {
             exits.retain(|earlier| earlier.broker != broker);
         }
     }
-    exits.into_iter().map(Finding::Exited).collect()
+    exits
+        .into_iter()
+        .map(|it| Finding::Outage(OutageFinding::Exited(it)))
+        .collect()
 }
 
 /// Reports a reassignment that has not completed, with the brokers that it waits for.
@@ -243,7 +259,7 @@ fn stuck_reassignment_finding(facts: Facts<'_>) -> Option<Finding> {
     let awaited = partition.replicas.iter().copied().filter(is_awaited);
     partition
         .is_reassigning()
-        .then(|| Finding::ReassignmentStuck(awaited.collect()))
+        .then(|| Finding::Note(NoteFinding::ReassignmentStuck(awaited.collect())))
 }
 
 /// Reports the brokers that are down at the end although the script started them, because that
@@ -262,10 +278,10 @@ fn ignored_start_findings(facts: Facts<'_>) -> Vec<Finding> {
         status
             .stopping
             .contains(broker)
-            .then_some(Finding::StartIgnored {
+            .then_some(Finding::Outage(OutageFinding::StartIgnored {
                 broker,
                 at: start.at,
-            })
+            }))
     };
     facts.index.last().down.iter().filter_map(ignored).collect()
 }

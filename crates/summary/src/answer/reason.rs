@@ -19,7 +19,7 @@ use super::service::{Availability, Delays, outage_ahead_finding};
 use super::{Period, initial_records, notes, repair};
 use crate::cause::WaitReason;
 use crate::facts::{Facts, LONG_WAIT};
-use crate::finding::{Finding, Severity};
+use crate::finding::{Finding, LossFinding, NoteFinding, OutageFinding, Severity};
 use crate::timeout::Timeout;
 
 /// Explains the worst harm to records, then the delays in time order, what is unfinished when the
@@ -35,7 +35,7 @@ pub(super) fn choose_reasons(
     let unclean = harms
         .clone()
         .skip(MAX_CAUSES)
-        .find(|it| matches!(it, Finding::ElectedUncleanly(_)));
+        .find(|it| matches!(it, Finding::Loss(LossFinding::ElectedUncleanly(_))));
     let mut reasons: Vec<Finding> = harms.take(MAX_CAUSES).chain(unclean).cloned().collect();
 
     let mut elections: Vec<_> = last_known_leader_election(facts).into_iter().collect();
@@ -53,7 +53,7 @@ pub(super) fn choose_reasons(
 
     // A failover is easier to judge beside the run's planned leader changes. A brief outage, which
     // Writes does not count, may belong to one of them.
-    if let [Finding::Delayed { cause: only, .. }] = &reasons[..]
+    if let [Finding::Outage(OutageFinding::Delayed { cause: only, .. })] = &reasons[..]
         && matches!(only.cause, WaitReason::LeaderSession { .. })
         && delays
             .writes
@@ -75,15 +75,22 @@ pub(super) fn choose_reasons(
     reasons.extend(notes::read_again_finding(facts));
 
     let failures = main_failure_findings(facts, delays.writes.outages, &reasons);
-    if matches!(reasons[..], [] | [Finding::Faults(_)]) && failures.is_empty() {
-        reasons.extend(kept_acknowledging_findings(facts, &|_| true));
+    if matches!(
+        reasons[..],
+        [] | [Finding::Outage(OutageFinding::Faults(_))]
+    ) && failures.is_empty()
+    {
+        let kept = kept_acknowledging_findings(facts, &|_| true);
+        reasons.extend(kept.into_iter().map(Finding::Loss));
         if reasons.is_empty() {
             reasons.extend(notes::finished_reassignment_finding(facts));
             reasons.extend(fallback_reasons(facts, weakest));
         }
     }
     reasons.extend(outlook_finding(facts, delays));
-    reasons.extend(repair::find(facts, delays).map(Finding::MustRecover));
+    reasons.extend(
+        repair::find(facts, delays).map(|it| Finding::Outage(OutageFinding::MustRecover(it))),
+    );
     reasons.extend(notes::controller_down_finding(facts, &reasons));
     reasons.extend(notes::unfinished_step_findings(facts));
     reasons.extend(endangered_records_findings(facts));
@@ -93,7 +100,7 @@ pub(super) fn choose_reasons(
         .run
         .rejected_markers()
         .find(|marker| marker.is_pending);
-    reasons.extend(unwritten.map(Finding::MarkerRejected));
+    reasons.extend(unwritten.map(|it| Finding::Note(NoteFinding::MarkerRejected(it))));
     reasons
 }
 
@@ -110,18 +117,20 @@ pub(super) fn main_reasons(reasons: &[Finding], problem: Option<&RecordProblem>)
     let is_lasting = |finding: &Finding| {
         matches!(
             finding,
-            Finding::StillBlocked { .. }
-                | Finding::OutageAtRefresh { .. }
-                | Finding::OnlyOnStaleLeader { .. }
-                | Finding::MissingOnLastLeader { .. }
-                | Finding::MissingOnCandidates { .. }
+            Finding::Outage(
+                OutageFinding::StillBlocked { .. } | OutageFinding::OutageAtRefresh { .. }
+            ) | Finding::Loss(
+                LossFinding::OnlyOnStaleLeader { .. }
+                    | LossFinding::MissingOnLastLeader { .. }
+                    | LossFinding::MissingOnCandidates { .. }
+            )
         )
     };
     let has_lasting = reasons.iter().any(is_lasting);
     main.sort_by_cached_key(|index| match &reasons[*index] {
         finding if is_lasting(finding) => (0, Reverse(Millis(0))),
-        Finding::Faults(_) if has_lasting => (1, Reverse(Millis(0))),
-        Finding::Delayed { cause, .. } => (2, Reverse(cause.duration())),
+        Finding::Outage(OutageFinding::Faults(_)) if has_lasting => (1, Reverse(Millis(0))),
+        Finding::Outage(OutageFinding::Delayed { cause, .. }) => (2, Reverse(cause.duration())),
         _ => (3, Reverse(Millis(0))),
     });
     main
@@ -137,7 +146,7 @@ pub(super) fn outlook_finding(facts: Facts<'_>, delays: &Delays<'_>) -> Option<F
     // The cause names a timeout, which would suggest that writes resume when it expires.
     if writes.endless && writes.timeout.is_some() {
         let blocker = facts.run.outlook().writes_blocked_by.clone();
-        return blocker.map(Finding::WritesStayBlocked);
+        return blocker.map(|it| Finding::Outage(OutageFinding::WritesStayBlocked(it)));
     }
 
     let lacks_timer =
@@ -145,7 +154,7 @@ pub(super) fn outlook_finding(facts: Facts<'_>, delays: &Delays<'_>) -> Option<F
     if (lacks_timer(writes) || lacks_timer(reads)) && facts.run.outlook().is_rebalanced {
         let interval = facts.settings().leader_imbalance_check_interval;
         let timer = Timeout::new("leader.imbalance.check.interval.seconds", interval);
-        return Some(Finding::EndsAtRebalance(timer));
+        return Some(Finding::Outage(OutageFinding::EndsAtRebalance(timer)));
     }
     None
 }
@@ -167,7 +176,9 @@ fn fallback_reasons(facts: Facts<'_>, weakest: Option<WeakestAck>) -> Vec<Findin
         .or_else(|| notes::smallest_isr_commit_finding(facts))
         .or_else(|| notes::acks_zero_finding(facts))
         .or_else(|| weakest.and_then(|ack| explain_weakest_ack(facts, ack)))
-        .or(facts.has_no_records().then_some(Finding::SendHint))
+        .or(facts
+            .has_no_records()
+            .then_some(Finding::Note(NoteFinding::SendHint)))
         .into_iter()
         .collect()
 }
@@ -176,7 +187,7 @@ fn fallback_reasons(facts: Facts<'_>, weakest: Option<WeakestAck>) -> Vec<Findin
 fn explain_weakest_ack(facts: Facts<'_>, ack: WeakestAck) -> Option<Finding> {
     let WeakestAck { record, copies, .. } = ack;
     Some(match ack.acks {
-        Acks::All if copies.fewest == copies.replicas => Finding::AckedByAll,
+        Acks::All if copies.fewest == copies.replicas => Finding::Note(NoteFinding::AckedByAll),
         Acks::All => {
             // The leader applies the value and the cap that it knows, which can be older than the
             // controller's.
@@ -188,17 +199,17 @@ fn explain_weakest_ack(facts: Facts<'_>, ack: WeakestAck) -> Option<Finding> {
             if completion.cause.count(Quantity::IsrSize)? > copies.fewest as u64 {
                 return None;
             }
-            Finding::AckedWithFewer {
+            Finding::Note(NoteFinding::AckedWithFewer {
                 record,
                 copies: copies.fewest,
                 min: completion.cause.count(Quantity::MinIsr)?.try_into().ok()?,
-            }
+            })
         }
-        _ => Finding::EarlyAck {
+        _ => Finding::Loss(LossFinding::EarlyAck {
             records: vec![record],
             crashed: false,
             successor: None,
             hold: None,
-        },
+        }),
     })
 }

@@ -13,7 +13,7 @@ use super::{Data, differing_logs, loss};
 use crate::cause::HangingTransaction;
 use crate::consumer_reset::ConsumerReset;
 use crate::facts::{Facts, is_missing};
-use crate::finding::Finding;
+use crate::finding::{Finding, OutageFinding, OutcomeFinding, RecordFinding};
 use crate::interval::Period;
 use crate::logs::LogDifference;
 
@@ -30,7 +30,7 @@ pub struct RecordProblem {
 impl RecordProblem {
     fn new(data: Data, causes: impl IntoIterator<Item = Finding>) -> RecordProblem {
         RecordProblem {
-            statements: vec![Finding::Data(data.clone())],
+            statements: vec![Finding::Outcome(OutcomeFinding::Data(data.clone()))],
             causes: causes.into_iter().collect(),
             data,
         }
@@ -44,7 +44,12 @@ pub fn find_all(facts: Facts<'_>) -> Vec<RecordProblem> {
         find_lost_records(facts),
         find_lost_marker(facts),
         find_differing_logs(facts),
-        cut_off.map(|end| RecordProblem::new(Data::Incomplete, [Finding::HitLimit(end)])),
+        cut_off.map(|end| {
+            RecordProblem::new(
+                Data::Incomplete,
+                [Finding::Outcome(OutcomeFinding::HitLimit(end))],
+            )
+        }),
         find_duplicated_records(facts),
         find_reordered_records(facts),
         find_skipped_records(facts),
@@ -73,15 +78,19 @@ fn find_lost_records(facts: Facts<'_>) -> Option<RecordProblem> {
     let causes = loss::explain_losses(facts, &records);
     let data = Data::from_lost_records(facts, records);
     let statements = [
-        acknowledged.map(Finding::Lost),
-        readable.map(Finding::LostVisible),
-        initial.map(Finding::LostInitial),
-        vanished.map(Finding::UnconfirmedMissing),
+        acknowledged.map(OutcomeFinding::Lost),
+        readable.map(OutcomeFinding::LostVisible),
+        initial.map(OutcomeFinding::LostInitial),
+        vanished.map(OutcomeFinding::UnconfirmedMissing),
     ];
     Some(RecordProblem {
         data,
-        statements: statements.into_iter().flatten().collect(),
-        causes,
+        statements: statements
+            .into_iter()
+            .flatten()
+            .map(Finding::Outcome)
+            .collect(),
+        causes: causes.into_iter().map(Finding::Loss).collect(),
     })
 }
 
@@ -92,7 +101,9 @@ fn find_lost_marker(facts: Facts<'_>) -> Option<RecordProblem> {
         transaction: hanging.number,
         commit: marker.commit,
     };
-    let mut causes = vec![Finding::Because(marker.reason().into())];
+    let mut causes = vec![Finding::Outage(OutageFinding::Because(
+        marker.reason().into(),
+    ))];
     causes.extend(loss::lossless_election(facts, Period::WHOLE_RUN).map(|(_, finding)| finding));
     Some(RecordProblem::new(data, causes))
 }
@@ -100,6 +111,7 @@ fn find_lost_marker(facts: Facts<'_>) -> Option<RecordProblem> {
 fn find_differing_logs(facts: Facts<'_>) -> Option<RecordProblem> {
     let difference = LogDifference::in_isr(facts.final_cluster())?;
     let causes = differing_logs::explain(facts, &difference);
+    let causes = causes.into_iter().map(Finding::Record);
     Some(RecordProblem::new(Data::LogsDiffer(difference), causes))
 }
 
@@ -122,12 +134,12 @@ fn find_duplicated_records(facts: Facts<'_>) -> Option<RecordProblem> {
         .records(&|r| r.duplicated && was_retried_by_producer(facts, r))
         .is_none();
     let cause = if outlasted_timeout && !idempotent && !is_scripted {
-        Finding::TimedOutAndRetried { copies, timeout }
+        Finding::Record(RecordFinding::TimedOutAndRetried { copies, timeout })
     } else {
-        Finding::UnrecognizedRetry {
+        Finding::Record(RecordFinding::UnrecognizedRetry {
             idempotence_off: facts.settings().rules.idempotence && !idempotent,
             is_scripted,
-        }
+        })
     };
     Some(RecordProblem::new(
         Data::Duplicated(records, copies),
@@ -159,10 +171,10 @@ fn was_retried_by_producer(facts: Facts<'_>, record: &RecordVerdict) -> bool {
 
 fn find_reordered_records(facts: Facts<'_>) -> Option<RecordProblem> {
     let data = Data::Reordered(facts.records(&|r| r.reordered)?);
-    let cause = Finding::Overtaken {
+    let cause = Finding::Record(RecordFinding::Overtaken {
         in_flight: facts.settings().max_in_flight,
         idempotence: uses_idempotence(facts),
-    };
+    });
 
     // Logs that diverge unnoticed can be out of order although every append was in order.
     let mut reordered = facts.verdict.records.iter().filter(|r| r.reordered);
@@ -189,16 +201,18 @@ fn find_skipped_records(facts: Facts<'_>) -> Option<RecordProblem> {
     let mut causes = Vec::new();
     if skipped().any(|record| record.deleted.is_some()) {
         let deleted = facts.records(&|record| record.deleted.is_some());
-        causes.extend(deleted.map(Finding::Deleted));
+        causes.extend(deleted.map(|it| Finding::Record(RecordFinding::Deleted(it))));
     }
     if facts.settings().auto_offset_reset == OffsetReset::Latest
         && let Some(first_kept) = skipped().find(|record| record.deleted.is_none())
         && let Some(reset) = ConsumerReset::that_skipped(facts.run, first_kept)
     {
-        causes.push(Finding::ResetToLatest(reset));
+        causes.push(Finding::Record(RecordFinding::ResetToLatest(reset)));
     }
     if causes.is_empty() {
-        causes.push(Finding::PositionPassed(records.len()));
+        causes.push(Finding::Record(RecordFinding::PositionPassed(
+            records.len(),
+        )));
     }
     Some(RecordProblem::new(Data::Skipped(records), causes))
 }

@@ -205,8 +205,8 @@ pub(super) fn faults_to_repair<'a>(
 
 #[cfg(test)]
 mod tests {
-    use crate::Finding;
     use crate::test_runs::under_traffic;
+    use crate::{Finding, OutageFinding};
 
     #[test]
     fn writes_resume_with_all_the_repairs_that_are_asked_for_and_no_fewer() {
@@ -243,7 +243,7 @@ mod tests {
                 under_traffic(settings, &format!("at 2s {steps}")).answer
             };
             let asked = answer_after(&[]).reasons.iter().find_map(|it| match it {
-                Finding::MustRecover(it) => Some(
+                Finding::Outage(OutageFinding::MustRecover(it)) => Some(
                     it.all_of.len()
                         + it.needed
                         + usize::from(it.controller)

@@ -8,7 +8,7 @@ use super::{Part, initial_records};
 use crate::cause::{WaitCause, causes_of, conclude};
 use crate::delay::{self, RecordWait};
 use crate::facts::{Facts, LONG_WAIT, SHORTEST_STALL};
-use crate::finding::Finding;
+use crate::finding::{Finding, OutageFinding};
 use crate::interval::{Period, within};
 use crate::outages::{self, Service, ServiceOutage};
 use crate::prevention::Traffic;
@@ -128,11 +128,11 @@ pub(super) fn outage_ahead_finding(writes: Availability, reads: Availability) ->
         (Some(broker), _) => (broker, Traffic::Writes),
         (None, broker) => (broker?, Traffic::Reads),
     };
-    Some(Finding::OutageAtRefresh {
+    Some(Finding::Outage(OutageFinding::OutageAtRefresh {
         broker,
         traffic,
         timeout: Timeout::METADATA_MAX_AGE,
-    })
+    }))
 }
 
 /// The delays of both clients.

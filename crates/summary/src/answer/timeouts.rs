@@ -8,7 +8,7 @@ use highwater_core::kafka::ids::Millis;
 use super::service::ServiceDelays;
 use crate::cause::{expired_session, session_timeout};
 use crate::facts::{Facts, LONG_WAIT};
-use crate::finding::Finding;
+use crate::finding::{Finding, OutageFinding};
 use crate::interval::{Period, total_length, within};
 use crate::outages::ServiceOutage;
 use crate::timeout::Timeout;
@@ -37,7 +37,10 @@ pub(super) fn unnamed_timeout_findings(
                 && named.all(|it| it.setting != timeout.setting)
             {
                 let at = event.at;
-                findings.push(Finding::TimeoutInOutage { at, timeout });
+                findings.push(Finding::Outage(OutageFinding::TimeoutInOutage {
+                    at,
+                    timeout,
+                }));
             }
         }
     }

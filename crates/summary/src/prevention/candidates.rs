@@ -9,7 +9,7 @@ use super::release::{self, is_upgrade};
 use super::{Problem, Remedy, Safeguard, reassignment};
 use crate::setting_names::{ACKS, MIN_ISR, REPLICATION_FACTOR, REQUEST_TIMEOUT, UNCLEAN};
 use crate::trial::{AnalyzedRun, SettingsChange, config_steps};
-use crate::{Finding, SendLimit};
+use crate::{FailureFinding, Finding, SendLimit};
 
 /// The most replicas that a remedy adds.
 const MAX_ADDED_REPLICAS: usize = 3;
@@ -222,12 +222,14 @@ fn longer_request_timeouts(original: AnalyzedRun<'_>) -> Measure {
     let verdict = &original.answer().full;
     let mut findings = verdict.title.iter().chain(&verdict.details);
     let has_failed_send = findings.any(|finding| match finding {
-        Finding::Failed { timeout, .. } => timeout.is_some(),
-        Finding::TimedOut(_, expiry)
-        | Finding::RejectedBelowMinIsr {
-            limit: Some(SendLimit::Timeout(expiry)),
-            ..
-        } => expiry.setting == REQUEST_TIMEOUT,
+        Finding::Failure(FailureFinding::Failed { timeout, .. }) => timeout.is_some(),
+        Finding::Failure(
+            FailureFinding::TimedOut(_, expiry)
+            | FailureFinding::RejectedBelowMinIsr {
+                limit: Some(SendLimit::Timeout(expiry)),
+                ..
+            },
+        ) => expiry.setting == REQUEST_TIMEOUT,
         _ => false,
     });
     if !has_failed_send {

@@ -11,7 +11,7 @@ use crate::answer::{Availability, Data, Period};
 use crate::index::RunIndex;
 use crate::logs::matches_leader_after;
 use crate::losses::{Losses, UnnamedLoss};
-use crate::{Answer, Finding, Part, Severity, Summary, WaitReason};
+use crate::{Answer, Finding, Part, RecordFinding, Severity, Summary, WaitReason};
 
 pub fn assign_roles(scenes: &mut Scenes, run: &Run, verdict: &Verdict, summary: &Summary) {
     let answer = &summary.answer;
@@ -21,7 +21,7 @@ pub fn assign_roles(scenes: &mut Scenes, run: &Run, verdict: &Verdict, summary: 
         }
     }
     for finding in answer.full.title.iter().chain(&answer.full.details) {
-        if let Finding::ResetToLatest(reset) = finding {
+        if let Finding::Record(RecordFinding::ResetToLatest(reset)) = finding {
             scenes.mark(reset.event, Role::Cause);
         }
     }

@@ -3,7 +3,7 @@
 use highwater_core::kafka::event::{Event, EventKind, Outcome};
 use highwater_core::kafka::ids::SendId;
 use highwater_core::sim::impact::Delivery;
-use highwater_summary::{Answer, Finding};
+use highwater_summary::{Answer, FailureFinding, Finding};
 
 use super::history::History;
 
@@ -28,7 +28,7 @@ pub fn send_error(event: &Event) -> Option<(SendId, Delivery)> {
 pub fn check_told(history: &History<'_>, answer: &Answer) -> Result<(), String> {
     let mut unknown: Vec<u64> = Vec::new();
     for finding in &answer.full.details {
-        if let Finding::PossiblyWritten(records) = finding {
+        if let Finding::Failure(FailureFinding::PossiblyWritten(records)) = finding {
             unknown.extend(records);
         }
     }
@@ -36,11 +36,13 @@ pub fn check_told(history: &History<'_>, answer: &Answer) -> Result<(), String> 
     let (mut told, mut counted) = (&[][..], &[][..]);
     for finding in &answer.reasons {
         match finding {
-            Finding::Failed { records, .. }
-            | Finding::RejectedBelowMinIsr { records, .. }
-            | Finding::TimedOut(records, _)
-            | Finding::Discarded(records) => told = records,
-            Finding::FailedInBrief { records, .. } => counted = records,
+            Finding::Failure(
+                FailureFinding::Failed { records, .. }
+                | FailureFinding::RejectedBelowMinIsr { records, .. }
+                | FailureFinding::TimedOut(records, _)
+                | FailureFinding::Discarded(records),
+            ) => told = records,
+            Finding::Failure(FailureFinding::FailedInBrief { records, .. }) => counted = records,
             _ => {}
         }
     }

@@ -1,7 +1,7 @@
 //! Checks that an answer leaves no loss without a cause.
 
 use highwater_summary::answer::Data;
-use highwater_summary::{Answer, Finding};
+use highwater_summary::{Answer, Finding, LossFinding};
 
 /// Fails unless the cause line opens with a cause of the loss, and the full verdict has a cause for
 /// each lost record.
@@ -36,25 +36,28 @@ pub fn check_explained(answer: &Answer) -> Result<(), String> {
 /// The records whose loss a finding explains, if it is a cause of a loss. One that names no record
 /// stands for all that are `lost`.
 fn explained_by<'a>(finding: &'a Finding, lost: &'a [u64]) -> Option<&'a [u64]> {
-    match finding {
-        Finding::EarlyAck { records, .. }
-        | Finding::KeptAcknowledging { records, .. }
-        | Finding::StaleLeaderAck { records, .. }
-        | Finding::StaleLeaderAppend { records, .. }
-        | Finding::UncleanLoss { records, .. }
-        | Finding::Uncommitted { records, .. }
-        | Finding::MistakenForRetry(records)
-        | Finding::UnconfirmedNotAppended { records, .. }
-        | Finding::SentToSilentBroker { records, .. }
-        | Finding::UnconfirmedRejected(records, _) => Some(records),
-        Finding::PowerLoss(_)
-        | Finding::NoCopyLeft { .. }
-        | Finding::DiskWiped(_)
-        | Finding::TruncatedToHw(_)
-        | Finding::JoinedAtStaleHw(_)
-        | Finding::LeaderLacked(_)
-        | Finding::LeaderLacksInitial(_)
-        | Finding::NoElectableCopy { .. } => Some(lost),
+    let Finding::Loss(cause) = finding else {
+        return None;
+    };
+    match cause {
+        LossFinding::EarlyAck { records, .. }
+        | LossFinding::KeptAcknowledging { records, .. }
+        | LossFinding::StaleLeaderAck { records, .. }
+        | LossFinding::StaleLeaderAppend { records, .. }
+        | LossFinding::UncleanLoss { records, .. }
+        | LossFinding::Uncommitted { records, .. }
+        | LossFinding::MistakenForRetry(records)
+        | LossFinding::UnconfirmedNotAppended { records, .. }
+        | LossFinding::SentToSilentBroker { records, .. }
+        | LossFinding::UnconfirmedRejected(records, _) => Some(records),
+        LossFinding::PowerLoss(_)
+        | LossFinding::NoCopyLeft { .. }
+        | LossFinding::DiskWiped(_)
+        | LossFinding::TruncatedToHw(_)
+        | LossFinding::JoinedAtStaleHw(_)
+        | LossFinding::LeaderLacked(_)
+        | LossFinding::LeaderLacksInitial(_)
+        | LossFinding::NoElectableCopy { .. } => Some(lost),
         _ => None,
     }
 }

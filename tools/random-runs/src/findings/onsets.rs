@@ -7,7 +7,7 @@ use highwater_core::scenario::value::StepOutcome;
 use highwater_core::scenario::{Action, Scenario, When};
 use highwater_summary::answer::Period;
 use highwater_summary::{
-    Answer, Fault, FaultKind, Finding, LONG_WAIT, NOTICEABLE, NamedFault, Service,
+    Answer, Fault, FaultKind, Finding, LONG_WAIT, NOTICEABLE, NamedFault, OutageFinding, Service,
 };
 
 use super::history::History;
@@ -134,7 +134,9 @@ fn is_named(answer: &Answer, wanted: &StepFault) -> bool {
         named.fault == wanted.fault && named.at.is_none_or(|at| at == wanted.at)
     };
     answer.reasons.iter().any(|finding| match finding {
-        Finding::Delayed { faults, .. } | Finding::Faults(faults) => faults.iter().any(is_wanted),
+        Finding::Outage(OutageFinding::Delayed { faults, .. } | OutageFinding::Faults(faults)) => {
+            faults.iter().any(is_wanted)
+        }
         _ => false,
     })
 }
@@ -193,7 +195,10 @@ mod tests {
         let run = case.run();
         let mut answer = Answer::of(&run);
         for finding in &mut answer.reasons {
-            if let Finding::Delayed { faults, .. } | Finding::Faults(faults) = finding {
+            if let Finding::Outage(
+                OutageFinding::Delayed { faults, .. } | OutageFinding::Faults(faults),
+            ) = finding
+            {
                 faults.retain(|it| omitted.is_none() || it.at != omitted.map(Millis));
             }
         }

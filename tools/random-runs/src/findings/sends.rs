@@ -29,6 +29,19 @@ impl History<'_> {
             .filter(move |append| append.records.contains(&record))
     }
 
+    pub fn is_acked(&self, record: u64) -> bool {
+        self.acks_of(record).next().is_some()
+    }
+
+    pub fn is_appended(&self, record: u64) -> bool {
+        self.appends_of(record).next().is_some()
+    }
+
+    /// Whether the record was sent with `acks=0`.
+    pub fn is_unconfirmed(&self, record: u64) -> bool {
+        self.ended_with(record, Outcome::NoAnswerExpected)
+    }
+
     /// The number of logs that had the whole batch, with the sender's offsets and epoch, when the
     /// ack was sent.
     pub fn copies(&self, ack: &Ack) -> usize {

@@ -12,7 +12,7 @@ use highwater_core::kafka::record::{Batch, Payload};
 use highwater_core::kafka::settings::Isolation;
 use highwater_core::sim::Run;
 use highwater_summary::answer::{Data, Period};
-use highwater_summary::{Answer, Finding, LONG_WAIT, Part, Severity, StartGap};
+use highwater_summary::{Answer, Finding, LONG_WAIT, OutageFinding, Part, Severity, StartGap};
 
 /// Every broker's batches, rebuilt from the start section and the events. Retention is ignored.
 struct Logs(BTreeMap<BrokerId, Vec<Batch>>);
@@ -134,7 +134,7 @@ fn wait_of(run: &Run, offset: Offset) -> Option<(Period, bool)> {
     record.map(|_| (waited(None), false))
 }
 
-/// Whether the records at `offsets` waited as [`Finding::InitialHidden`] says: the last for exactly
+/// Whether the records at `offsets` waited as [`OutageFinding::InitialHidden`] says: the last for exactly
 /// `period`, and the first for at least 90 % of it.
 pub fn waited(run: &Run, offsets: &Range<Offset>, period: Period, is_dropped: bool) -> bool {
     let length = period.length().0;
@@ -167,7 +167,7 @@ pub fn check_waits_reported(run: &Run, answer: &Answer) -> Result<u64, String> {
     let is_named = answer
         .reasons
         .iter()
-        .any(|finding| matches!(finding, Finding::InitialHidden { period, .. } if covers(*period)));
+        .any(|finding| matches!(finding, Finding::Outage(OutageFinding::InitialHidden { period, .. }) if covers(*period)));
     let is_counted = answer.reads.longest_wait.is_some_and(covers)
         && answer.severity(Part::Reads) != Severity::Good;
     if is_named && is_counted {

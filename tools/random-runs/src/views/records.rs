@@ -17,7 +17,7 @@ use highwater_diagram::story::LogBlock;
 use highwater_diagram::timeline::NoLatency;
 use highwater_i18n::Text;
 use highwater_i18n::describe::record_line;
-use highwater_summary::{Finding, SendFailure};
+use highwater_summary::{FailureFinding, Finding, SendFailure};
 
 use super::ViewInputs;
 use crate::Case;
@@ -297,11 +297,11 @@ pub fn check_rejections(case: &Case) -> Result<u64, String> {
 
     let full = &views.summary.answer.full;
     for finding in full.title.iter().chain(&full.details) {
-        if let Finding::Failed {
+        if let Finding::Failure(FailureFinding::Failed {
             records,
             is_rejected,
             ..
-        } = finding
+        }) = finding
             && records.iter().all(|record| rejected.contains(record)) != *is_rejected
         {
             return Err(format!(

@@ -4,7 +4,7 @@ use highwater_core::kafka::ids::EventId;
 use highwater_core::kafka::settings::Acks;
 use highwater_i18n::headline::sentence;
 use highwater_i18n::say;
-use highwater_summary::{ElectionKind, LONG_WAIT, Service, ServiceState};
+use highwater_summary::{ElectionKind, Finding, LONG_WAIT, Service, ServiceState};
 
 use super::words::Wording;
 use super::{Present, PresentCause};
@@ -76,7 +76,7 @@ impl Present<'_> {
         let shown = count.saturating_sub(usize::from(ongoing.is_some()));
         let recent = &complete[complete.len().saturating_sub(shown)..];
         let findings = recent.iter().flat_map(|loss| &loss.findings);
-        let sentences = findings.map(|finding| sentence(self.text, finding));
+        let sentences = findings.map(|it| sentence(self.text, &Finding::Loss(it.clone())));
         sentences.chain(ongoing).collect()
     }
 

@@ -7,7 +7,7 @@ use super::holdings::Holdings;
 use crate::Records;
 use crate::cause::electable_at_end;
 use crate::facts::{Facts, is_missing};
-use crate::finding::Finding;
+use crate::finding::{Finding, LossFinding};
 use crate::index::ReplicaRole;
 
 /// Reports the records that the producer takes for written, but that only a stale leader has when the
@@ -42,7 +42,7 @@ pub fn endangered_records_findings(facts: Facts<'_>) -> Vec<Finding> {
     if let Some(broker) = stale
         && let Some(records) = select(&|holders| is_only_on_stale(&holders))
     {
-        findings.push(Finding::OnlyOnStaleLeader { broker, records });
+        findings.push(LossFinding::OnlyOnStaleLeader { broker, records });
     }
     let last = facts.index.elections().next_back();
     if let Some(broker) = last.filter(|it| it.kind.is_unclean()).map(|it| it.winner)
@@ -50,13 +50,13 @@ pub fn endangered_records_findings(facts: Facts<'_>) -> Vec<Finding> {
             !holders.is_empty() && !holders.contains(broker) && !is_only_on_stale(&holders)
         })
     {
-        findings.push(Finding::MissingOnLastLeader { broker, records });
+        findings.push(LossFinding::MissingOnLastLeader { broker, records });
     }
     if findings.is_empty() {
         let holders = |record| holdings.holders(record, end);
         findings.extend(missing_on_candidates(facts, &written, holders));
     }
-    findings
+    findings.into_iter().map(Finding::Loss).collect()
 }
 
 /// Tells the candidates apart, if some of them lack `written` records that another replica has.
@@ -64,7 +64,7 @@ fn missing_on_candidates(
     facts: Facts<'_>,
     written: &[u64],
     holders: impl Fn(u64) -> BrokerSet,
-) -> Option<Finding> {
+) -> Option<LossFinding> {
     let electable = electable_at_end(facts);
     let replicas = &facts.index.last().partition.replicas;
     let mut keepers: BrokerSet = replicas.iter().copied().collect();
@@ -80,7 +80,7 @@ fn missing_on_candidates(
         }
     }
 
-    (!records.is_empty() && !keepers.is_empty()).then(|| Finding::MissingOnCandidates {
+    (!records.is_empty() && !keepers.is_empty()).then(|| LossFinding::MissingOnCandidates {
         candidates: electable.minus(&keepers),
         keepers,
         records,

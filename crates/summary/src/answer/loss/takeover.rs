@@ -11,7 +11,7 @@ use super::holdings::Holdings;
 use super::was_replaced;
 use crate::cause::Exclusion;
 use crate::facts::Facts;
-use crate::finding::{Finding, Records};
+use crate::finding::{LossFinding, Records};
 use crate::index::{Election, ElectionKind};
 
 #[derive(Clone, Copy, PartialEq)]
@@ -64,7 +64,7 @@ impl Takeover {
         since: EventId,
         offset: Offset,
         records: Records,
-    ) -> Vec<Finding> {
+    ) -> Vec<LossFinding> {
         let leader = self.leader;
         let events = &facts.run.events[since.0 as usize..self.event.0 as usize];
         if let Some(destroyed) = without_any_copy(facts, events, offset) {
@@ -77,8 +77,8 @@ impl Takeover {
             .find_map(|event| damage_finding(event, leader, offset));
         if !self.is(ElectionKind::Unclean) {
             let join = events.iter().any(|it| joins_without(it, leader, offset));
-            let cause = damage.or(join.then_some(Finding::JoinedAtStaleHw(leader)));
-            return vec![cause.unwrap_or(Finding::LeaderLacked(leader))];
+            let cause = damage.or(join.then_some(LossFinding::JoinedAtStaleHw(leader)));
+            return vec![cause.unwrap_or(LossFinding::LeaderLacked(leader))];
         }
 
         // Damage to the log of a broker from outside the ISR matters only if that log once had the
@@ -101,7 +101,7 @@ impl Takeover {
             .iter()
             .find(|lost| self.leo <= lost.start)
             .cloned();
-        causes.push(Finding::UncleanLoss {
+        causes.push(LossFinding::UncleanLoss {
             broker: leader,
             records,
             initial,
@@ -115,7 +115,7 @@ impl Takeover {
         facts: Facts<'_>,
         holdings: &Holdings,
         lost: &[u64],
-    ) -> Option<Finding> {
+    ) -> Option<LossFinding> {
         let election = self.election?.event;
         let holders = |record: &u64| holdings.holders(*record, election);
         let mut records = lost.to_vec();
@@ -124,7 +124,7 @@ impl Takeover {
         let rivals = holders(records.first()?);
         let exclusion = Exclusion::from_election(facts, facts.event(election), &rivals)?;
         records.retain(|record| holders(record).contains(exclusion.broker));
-        Some(Finding::PassedOver { records, exclusion })
+        Some(LossFinding::PassedOver { records, exclusion })
     }
 }
 
@@ -144,7 +144,7 @@ fn joins_without(event: &Event, follower: BrokerId, offset: Offset) -> bool {
 }
 
 /// No election is to blame if `events` had left no log that reaches `offset`.
-pub fn without_any_copy(facts: Facts<'_>, events: &[Event], offset: Offset) -> Option<Finding> {
+pub fn without_any_copy(facts: Facts<'_>, events: &[Event], offset: Offset) -> Option<LossFinding> {
     let mut wiped = BrokerSet::new();
     let mut unflushed = BrokerSet::new();
     let state = facts.run.at(facts.run.after(events.last()?.id));
@@ -152,36 +152,36 @@ pub fn without_any_copy(facts: Facts<'_>, events: &[Event], offset: Offset) -> O
         let mut latest_first = events.iter().rev();
         match latest_first.find_map(|event| damage_finding(event, broker.id, offset)) {
             _ if broker.leo() > offset => return None,
-            Some(Finding::DiskWiped(id)) => wiped.insert(id),
-            Some(Finding::PowerLoss(id)) => unflushed.insert(id),
+            Some(LossFinding::DiskWiped(id)) => wiped.insert(id),
+            Some(LossFinding::PowerLoss(id)) => unflushed.insert(id),
             Some(_) => return None,
             None => continue,
         };
     }
-    (wiped.len() + unflushed.len() > 0).then_some(Finding::NoCopyLeft { wiped, unflushed })
+    (wiped.len() + unflushed.len() > 0).then_some(LossFinding::NoCopyLeft { wiped, unflushed })
 }
 
 /// Reports a disk wipe, a power loss or a truncation to the HW that left the log of `owner` without
 /// `offset`.
-fn damage_finding(event: &Event, owner: BrokerId, offset: Offset) -> Option<Finding> {
+fn damage_finding(event: &Event, owner: BrokerId, offset: Offset) -> Option<LossFinding> {
     match event.kind {
         EventKind::Incident {
             broker,
             what: Incident::DiskWiped,
-        } if broker == owner => Some(Finding::DiskWiped(broker)),
+        } if broker == owner => Some(LossFinding::DiskWiped(broker)),
         EventKind::BrokerStopped {
             broker,
             how: Stop::PowerLoss(_),
             leo,
             ..
-        } if broker == owner && leo <= offset => Some(Finding::PowerLoss(broker)),
+        } if broker == owner && leo <= offset => Some(LossFinding::PowerLoss(broker)),
         EventKind::Truncated {
             broker, from, to, ..
         } if broker == owner
             && (to..from).contains(&offset)
             && event.cause.rule == Rule::TruncateToHw =>
         {
-            Some(Finding::TruncatedToHw(broker))
+            Some(LossFinding::TruncatedToHw(broker))
         }
         _ => None,
     }

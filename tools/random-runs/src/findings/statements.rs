@@ -1,0 +1,476 @@
+//! Checks one finding against the events.
+//!
+//! No match has a wildcard, so that a new variant must get a check or a reason.
+
+use highwater_core::kafka::cause::Rule;
+use highwater_core::kafka::event::{ChangeReason, Election, Event, EventKind, Stop};
+use highwater_core::kafka::message::Node;
+use highwater_core::kafka::rules::Truncation;
+use highwater_core::kafka::settings::Acks;
+use highwater_core::scenario::Action;
+use highwater_summary::answer::{Data, Period};
+use highwater_summary::{
+    BrokerExit, ExitReason, FailureFinding, Finding, LossFinding, NoteFinding, OutageFinding,
+    OutcomeFinding, RecordFinding,
+};
+
+use super::elections::{Damage, is_eligible};
+use super::history::History;
+use super::start_section::{self, differing_members};
+use super::waits;
+use super::window::Window;
+use crate::timeouts;
+
+/// Whether the events support a finding, or `None` if it needs no check here.
+pub fn is_supported(history: &History<'_>, finding: &Finding, delays: &[Period]) -> Option<bool> {
+    match finding {
+        Finding::Outcome(it) => supports_outcome(history, it),
+        Finding::Loss(it) => Some(supports_loss(history, it)),
+        Finding::Record(it) => supports_record(history, it),
+        Finding::Outage(it) => supports_outage(history, it, delays),
+        Finding::Failure(it) => Some(supports_failure(history, it)),
+        Finding::Note(it) => supports_note(history, it),
+    }
+}
+
+fn supports_outcome(history: &History<'_>, finding: &OutcomeFinding) -> Option<bool> {
+    Some(match finding {
+        OutcomeFinding::Lost(records) => each(records, |record| {
+            history.is_acked(record) && history.is_gone(record)
+        }),
+        OutcomeFinding::LostVisible(records) => each(records, |record| {
+            history.is_appended(record) && !history.is_acked(record) && history.is_gone(record)
+        }),
+        &OutcomeFinding::Survived(count) => {
+            (1..=count as u64).all(|record| history.is_acked(record) && history.is_kept(record))
+        }
+        OutcomeFinding::UnconfirmedInLog => history
+            .records()
+            .all(|record| !history.is_unconfirmed(record) || history.is_kept(record)),
+        OutcomeFinding::UnconfirmedMissing(records) => each(records, |record| {
+            history.is_unconfirmed(record) && history.is_gone(record)
+        }),
+        OutcomeFinding::Data(Data::Duplicated(records, _)) => {
+            each(records, |record| history.appends_of(record).count() > 1)
+        }
+        OutcomeFinding::Data(Data::Unknown(records, _)) => {
+            each(records, |record| !history.is_acked(record))
+        }
+        // These restate a result of the core or the fields of an event, and infer no actor.
+        OutcomeFinding::Data(_)
+        | OutcomeFinding::NoAcknowledgedLoss
+        | OutcomeFinding::LostInitial(_)
+        | OutcomeFinding::HitLimit(_) => return None,
+    })
+}
+
+fn supports_loss(history: &History<'_>, finding: &LossFinding) -> bool {
+    match finding {
+        LossFinding::EarlyAck {
+            records,
+            crashed,
+            successor,
+            hold,
+        } => each(records, |record| {
+            history
+                .acks_of(record)
+                .any(|ack| ack.acks == Acks::Leader && (!crashed || history.crashed_after(ack)))
+                && successor.is_none_or(|broker| history.took_over_without(broker, record))
+                && hold.as_ref().is_none_or(|hold| {
+                    !history.was_committed(record) && history.was_held_by(records[0], record, hold)
+                })
+        }),
+        LossFinding::UnconfirmedNotAppended { records, .. } => each(records, |record| {
+            history.is_unconfirmed(record) && !history.is_appended(record)
+        }),
+        LossFinding::SentToSilentBroker { broker, records } => each(records, |record| {
+            history.is_unconfirmed(record)
+                && !history.is_appended(record)
+                && history.went_to_silent_broker(record, *broker)
+        }),
+        LossFinding::UnconfirmedRejected(records, why) => each(records, |record| {
+            history.is_unconfirmed(record)
+                && !history.is_appended(record)
+                && history.was_misdirected(record, *why)
+        }),
+        LossFinding::KeptAcknowledging { broker, records } => each(records, |record| {
+            history.acks_of(record).any(|ack| {
+                ack.broker == *broker && history.partition_at(ack.sent).leader != Some(*broker)
+            })
+        }),
+        LossFinding::StaleLeaderAck { broker, records } => each(records, |record| {
+            history.acks_of(record).any(|ack| {
+                ack.broker == *broker
+                    && ack.acks == Acks::Leader
+                    && history.was_replaced(*broker, ack.sent)
+            })
+        }),
+        LossFinding::MistakenForRetry(records) => each(records, |record| {
+            history.is_acked(record) && !history.is_appended(record)
+        }),
+        LossFinding::OnlyOnStaleLeader { broker, records } => each(records, |record| {
+            let mut replicas = history.run.scenario.all_replicas().into_iter();
+            history.final_leader().is_none()
+                && replicas.all(|id| history.holds(id, record, history.end()) == (id == *broker))
+        }),
+        LossFinding::MissingOnLastLeader { broker, records } => each(records, |record| {
+            let holds = |id| history.holds(id, record, history.end());
+            let mut replicas = history.run.scenario.all_replicas().into_iter();
+            let last = history
+                .changes
+                .iter()
+                .rfind(|it| !matches!(it.election, Election::None | Election::NoLeader));
+            let won_uncleanly = last.is_some_and(|it| {
+                it.after.leader == Some(*broker)
+                    && matches!(it.election, Election::Unclean | Election::LastKnownLeader)
+            });
+            won_uncleanly
+                && (history.is_acked(record) || history.is_unconfirmed(record))
+                && history.final_leader().is_none()
+                && !holds(*broker)
+                && replicas.any(holds)
+        }),
+        LossFinding::MissingOnCandidates {
+            candidates,
+            keepers,
+            records,
+        } => {
+            let end = history.end();
+            let partition = history.partition_at(end);
+            let has_all = |id| records.iter().all(|it| history.holds(id, *it, end));
+            let can_win = |id| is_eligible(partition, id) || history.allowed_unclean_election(end);
+            let mut replicas = partition.replicas.iter();
+            history.final_leader().is_none()
+                && each(records, |it| {
+                    history.is_acked(it) || history.is_unconfirmed(it)
+                })
+                && replicas.all(|id| has_all(*id) == keepers.contains(*id))
+                && !candidates.is_empty()
+                && candidates.iter().all(|id| can_win(id) && !has_all(id))
+        }
+        LossFinding::Uncommitted {
+            records,
+            is_unconfirmed: uses_acks_zero,
+            hold,
+        } => each(records, |record| {
+            (!uses_acks_zero || history.is_unconfirmed(record))
+                && !history.was_committed(record)
+                && history.later_leader_lacked(record)
+                && hold
+                    .as_ref()
+                    .is_none_or(|hold| history.was_held_by(records[0], record, hold))
+        }),
+        LossFinding::StaleLeaderAppend { broker, records } => each(records, |record| {
+            history.appends_of(record).any(|append| {
+                append.broker == *broker && history.was_replaced(*broker, append.event)
+            })
+        }),
+        LossFinding::UncleanLoss {
+            broker,
+            records,
+            initial,
+        } => history.elected_without(Election::Unclean, *broker, records, initial.as_ref()),
+        LossFinding::PassedOver { records, exclusion } => {
+            each(records, |record| history.passed_over(record, *exclusion))
+        }
+        LossFinding::PowerLoss(broker) => history.led_after(*broker, Damage::PowerLoss),
+        LossFinding::DiskWiped(broker) => history.led_after(*broker, Damage::DiskWiped),
+        LossFinding::TruncatedToHw(broker) => history.led_after(*broker, Damage::TruncatedToHw),
+        LossFinding::JoinedAtStaleHw(broker) => {
+            history.joined_below_epoch_start(*broker)
+                && history.led_without_committed_record(*broker)
+        }
+        LossFinding::NoCopyLeft { wiped, unflushed } => history.lost_every_copy(wiped, unflushed),
+        LossFinding::LeaderLacked(broker) => history.led_without_committed_record(*broker),
+        LossFinding::NoElectableCopy { wiped } => {
+            // Initial records have no events to trace.
+            let is_gone =
+                |record| history.is_appended(record) && !history.has_electable_copy(record);
+            history.final_leader().is_none()
+                && (history.run.scenario.start.is_some() || history.records().any(is_gone))
+                && wiped.is_none_or(|broker| history.lost_record_with_disk(broker))
+        }
+        LossFinding::LeaderLacksInitial(broker) => {
+            history.final_leader() == Some(*broker) && history.run.scenario.start.is_some()
+        }
+        LossFinding::ElectedFromElr(broker) => history
+            .elections_of(*broker)
+            .any(|change| change.election == Election::FromElr),
+        LossFinding::ElectedUncleanly(broker) => history
+            .elections_of(*broker)
+            .any(|change| change.election == Election::Unclean),
+        LossFinding::ElectedLastKnownLeader {
+            broker,
+            is_unclean_off,
+        } => history.elections_of(*broker).any(|change| {
+            change.election == Election::LastKnownLeader
+                && history.allowed_unclean_election(change.event.id) != *is_unclean_off
+        }),
+        LossFinding::StartedWithout(gap) => start_section::lacks_committed(history.run, gap),
+    }
+}
+
+fn supports_record(history: &History<'_>, finding: &RecordFinding) -> Option<bool> {
+    let truncation = history.run.scenario.settings.rules.truncation;
+    Some(match finding {
+        RecordFinding::ReadAgain(reset, records) => {
+            let (before, after) = history.run.events.split_at(reset.event.0 as usize);
+            after[0].cause.rule == Rule::ConsumerReset
+                && each(records, |record| {
+                    history.consumed(record, before) && history.consumed(record, after)
+                })
+        }
+        RecordFinding::Deleted(records) => each(records, |record| history.was_deleted(record)),
+        RecordFinding::UnrecognizedRetry { is_scripted, .. } => history.appended_again(*is_scripted),
+        RecordFinding::TimedOutAndRetried { .. } => {
+            history.appended_again(false) && history.has_request_timeout()
+        }
+        RecordFinding::Overtaken { .. } => !history
+            .appends
+            .is_sorted_by_key(|append| append.records.start),
+        RecordFinding::HasOtherRecords { brokers, leader } => {
+            history.final_leader() == Some(*leader) && differing_members(history.run) == *brokers
+        }
+        RecordFinding::UncomparedEpochs => truncation == Truncation::HighWatermark,
+        RecordFinding::KeptUnknownEpoch => truncation < Truncation::LeaderEpochAndOffset,
+        RecordFinding::UncheckedFetches => truncation < Truncation::InFetch,
+        RecordFinding::DifferedAtStart => history.run.scenario.start.is_some(),
+        &RecordFinding::CutByPowerLoss { broker, leo } => history.has(|kind| {
+            matches!(*kind, EventKind::BrokerStopped { broker: id, how: Stop::PowerLoss(_), leo: end, .. } if (id, end) == (broker, leo))
+        }),
+        // These restate a result of the core or the fields of an event, and infer no actor.
+        RecordFinding::Aborted(_) | RecordFinding::PositionPassed(_) | RecordFinding::ResetToLatest(_) | RecordFinding::LatestOffsetFell { .. } => return None,
+        // These describe the script, the model or a release, and no event.
+        RecordFinding::StaleLatestOffset => return None,
+    })
+}
+
+fn supports_outage(
+    history: &History<'_>,
+    finding: &OutageFinding,
+    delays: &[Period],
+) -> Option<bool> {
+    Some(match finding {
+        OutageFinding::InitialHidden {
+            offsets,
+            period,
+            is_dropped,
+        } => start_section::waited(history.run, offsets, *period, *is_dropped),
+        OutageFinding::LeaderLostContact { broker, at, .. } => {
+            history.changes.iter().any(|change| {
+                change.event.at == *at
+                    && change.before.leader == Some(*broker)
+                    && history.session_expired(*broker)
+            })
+        }
+        OutageFinding::Because(found) => waits::is_supported(history, found, delays)?,
+        OutageFinding::Delayed { faults, cause, .. } => {
+            let had_fault = |fault| {
+                cause
+                    .periods
+                    .iter()
+                    .any(|it| Window::new(history, it.period()).had_fault(fault))
+            };
+            faults.iter().all(had_fault) && waits::is_supported(history, cause, delays)?
+        }
+        OutageFinding::Faults(faults) => faults.iter().all(|it| history.has_mattered(it, delays)),
+        OutageFinding::StillBlocked {
+            writes,
+            reads,
+            cause,
+        } => {
+            let mut lasting = delays.to_vec();
+            lasting.retain(|delay| delay.end.is_none());
+            writes
+                .iter()
+                .chain(reads)
+                .all(|since| lasting.iter().any(|delay| delay.start == *since))
+                && waits::is_supported(history, cause, &lasting)?
+        }
+        OutageFinding::CutOffFromFollowers(brokers) => brokers
+            .iter()
+            .all(|broker| history.was_cut_off_from_replaced_leader(broker)),
+        OutageFinding::MustRecover(repair) => history.must_recover(repair),
+        OutageFinding::ShutdownBlocked(brokers) => {
+            brokers.iter().all(|id| history.awaits_shutdown(id))
+        }
+        OutageFinding::Exited(exit) => has_exited(history, *exit),
+        &OutageFinding::StartIgnored { broker, at } => {
+            let events = &history.run.events;
+            let step = events.iter().rposition(|event| event.at == at && matches!(history.action_of(event), Some(Action::Start { broker: id, .. }) if *id == broker));
+            let mut later = events[step.unwrap_or(events.len())..].iter();
+            let mut has =
+                |matches: &dyn Fn(&EventKind) -> bool| later.any(|event| matches(&event.kind));
+            has(
+                &|kind| matches!(*kind, EventKind::BrokerStopped { broker: id, .. } if id == broker),
+            ) && !has(
+                &|kind| matches!(*kind, EventKind::BrokerStarted { broker: id, .. } if id == broker),
+            )
+        }
+        &OutageFinding::TimeoutInOutage { at, timeout } => {
+            let mut events = history.run.events.iter().filter(|event| event.at == at);
+            delays
+                .iter()
+                .any(|outage| outage.start <= at && Some(at) <= outage.end)
+                && events.any(|event| {
+                    timeouts::expiry(history.run, event) == Some((timeout.setting, timeout.value))
+                })
+        }
+        // `claims` tests the prediction.
+        OutageFinding::OutageAtRefresh { broker, .. } => {
+            history.partition_at(history.end()).leader != Some(*broker)
+        }
+        // These are durations and predictions. `claims` and `views::durations` test those by
+        // measuring and by running on.
+        OutageFinding::Outage { .. }
+        | OutageFinding::Waited { .. }
+        | OutageFinding::Durations(..)
+        | OutageFinding::EndsAtRebalance(_)
+        | OutageFinding::WritesStayBlocked(_) => return None,
+        // These restate a result of the core or the fields of an event, and infer no actor.
+        OutageFinding::MinIsrUnenforced => return None,
+        // These describe the script, the model or a release, and no event.
+        OutageFinding::Unbatched => return None,
+    })
+}
+
+fn supports_failure(history: &History<'_>, finding: &FailureFinding) -> bool {
+    match finding {
+        FailureFinding::RejectedBelowMinIsr {
+            records,
+            shortfall,
+            limit,
+        } => each(records, |record| {
+            !history.is_appended(record)
+                && history.rejected_below_min_isr(record, *shortfall)
+                && limit.is_none_or(|limit| history.reached(record, limit))
+        }),
+        FailureFinding::Failed {
+            records,
+            outcome,
+            is_rejected,
+            misdirection,
+            timeout,
+            limit,
+        } => each(records, |record| {
+            history.ended_with(record, *outcome)
+                && timeout.is_none_or(|it| history.failed_by(record, it))
+                && !(*is_rejected && history.first_send_was_appended(record))
+                && misdirection.is_none_or(|why| history.was_misdirected(record, why))
+                && limit.is_none_or(|limit| history.reached(record, limit))
+        }),
+        FailureFinding::Discarded(records) => each(records, |record| history.attempts(record) == 0),
+        FailureFinding::TimedOut(records, expiry) => {
+            each(records, |record| history.expired_within(record, *expiry))
+        }
+        FailureFinding::AttemptsRejected {
+            records, shortfall, ..
+        } => each(records, |record| {
+            history.rejected_below_min_isr(record, *shortfall)
+        }),
+        FailureFinding::FailedInBrief {
+            records,
+            errors,
+            timeouts,
+        } => {
+            let has_error = |record| {
+                history
+                    .error_of(record)
+                    .is_some_and(|it| errors.contains(&it))
+            };
+            let has_fired = |timeout| records.iter().any(|it| history.failed_by(*it, timeout));
+            each(records, has_error) && timeouts.iter().copied().all(has_fired)
+        }
+        FailureFinding::PossiblyWritten(records) => each(records, |record| {
+            history.error_of(record).is_some() && history.has_unrejected_attempt(record)
+        }),
+        FailureFinding::OnlyRetried(error) => history.retried_after(*error),
+    }
+}
+
+fn supports_note(history: &History<'_>, finding: &NoteFinding) -> Option<bool> {
+    Some(match finding {
+        NoteFinding::AckedByAll => history.acks.iter().any(|ack| {
+            ack.acks == Acks::All && history.copies(ack) >= history.partition_at(ack.sent).isr.len()
+        }),
+        &NoteFinding::AckedWithFewer {
+            record,
+            copies,
+            min,
+        } => {
+            copies >= min as usize
+                && history.acks_of(record).any(|ack| {
+                    ack.acks == Acks::All
+                        && history.copies(ack) == copies
+                        && history.applied_min_isr(ack, min)
+                })
+        }
+        NoteFinding::AckedWithout { brokers, copies } => history.acked_without(brokers, *copies),
+        NoteFinding::Handover { broker, at, .. } => history
+            .elections_of(*broker)
+            .any(|change| change.event.at == *at && change.is_planned_election()),
+        NoteFinding::Handovers { count, .. } => {
+            history
+                .changes
+                .iter()
+                .filter(|change| change.is_planned_election())
+                .count()
+                >= *count
+        }
+        NoteFinding::Reassigned(replicas) => {
+            history.was_assigned(replicas, ChangeReason::Reassignment)
+        }
+        NoteFinding::ReassignmentCancelled(replicas) => {
+            history.was_assigned(replicas, ChangeReason::ReassignmentCancelled)
+        }
+        NoteFinding::ReassignmentStuck(brokers) => {
+            let partition = history.partition_at(history.end());
+            partition.is_reassigning() && brokers.minus(&partition.isr) == *brokers
+        }
+        NoteFinding::ControllerDown { .. } => history.was_controller_down(history.end()),
+        // These are durations and predictions. `claims` and `views::durations` test those by
+        // measuring and by running on.
+        NoteFinding::Latency { .. } | NoteFinding::NoOutage => return None,
+        // These restate a result of the core or the fields of an event, and infer no actor.
+        NoteFinding::MarkerRejected(_) | NoteFinding::TransactionOpen { .. } => return None,
+        // These describe the script, the model or a release, and no event.
+        NoteFinding::ForcedOrder | NoteFinding::SendHint => return None,
+    })
+}
+
+/// Whether there are records, and the claim holds for each.
+fn each(records: &[u64], holds: impl Fn(u64) -> bool) -> bool {
+    !records.is_empty() && records.iter().copied().all(holds)
+}
+
+/// Whether a broker has given up for `exit.reason` since its last start. A `bounce` step is no such
+/// start, because the registration goes on through it.
+fn has_exited(history: &History<'_>, exit: BrokerExit) -> bool {
+    let run = history.run;
+    let is_start = |event: &Event| {
+        let mut earlier = history.before(event.id).iter().rev();
+        matches!(event.kind, EventKind::BrokerStarted { broker, .. } if broker == exit.broker)
+            && !matches!(
+                earlier.find_map(|it| history.action_of(it)),
+                Some(Action::Bounce { .. })
+            )
+    };
+    let since_start = run.events.iter().rev().take_while(|event| !is_start(event));
+    let mut since_start = since_start.map(|event| &event.kind);
+    let is_down = !run.last().cluster().is_up(Node::Broker(exit.broker));
+
+    match exit.reason {
+        ExitReason::LongerLog => since_start.any(|kind| match kind {
+            EventKind::BrokerExited { broker, .. } => *broker == exit.broker,
+            _ => false,
+        }),
+        ExitReason::OldSession => {
+            is_down
+                && since_start.any(|kind| match kind {
+                    EventKind::RegistrationRefused { broker, .. } => *broker == exit.broker,
+                    _ => false,
+                })
+        }
+        ExitReason::RegistrationTimeout => is_down,
+    }
+}
