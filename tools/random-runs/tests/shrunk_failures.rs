@@ -719,3 +719,16 @@ fn a_timeout_may_end_only_the_first_part_of_a_long_outage() {
          then start 1",
     );
 }
+
+#[test]
+fn the_return_of_a_follower_that_exited_is_promised_to_end_nothing() {
+    assert_passes(
+        check_present_causes,
+        "set kafka.version=0.10
+         set replica.lag.time.max.ms=400
+         start leader=1 epoch=5 partition-epoch=8 isr=1,2,3 recovering
+           broker 3 log=3:6 log-start=20 hw=19
+           broker 2 log=0:1,1:2,3:7 epochs=0@1 hw=2
+         at 2.725s produce 12",
+    );
+}

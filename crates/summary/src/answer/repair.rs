@@ -140,8 +140,11 @@ fn is_enough(
     let partition = &status.partition;
     let replicas = || partition.replicas.iter().copied();
     let working: BrokerSet = replicas().filter(|id| status.can_replicate(*id)).collect();
-    // A controller that returns completes the pending shutdowns.
-    if working.iter().any(|id| status.stopping.contains(id)) {
+    // A controller that returns completes the pending shutdowns, and a follower that exited does so
+    // again.
+    if working.iter().any(|id| status.stopping.contains(id))
+        || replicas().any(|id| status.exited.contains(id))
+    {
         return false;
     }
     if partition.leader.is_some_and(|id| working.contains(id)) {

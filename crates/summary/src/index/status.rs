@@ -41,6 +41,9 @@ pub struct ClusterStatus {
     pub blackholed: BrokerSet,
     /// The brokers whose replica fetching is paused.
     pub paused: BrokerSet,
+    /// The followers that gave up because their log is longer than the leader's, and have not
+    /// started since. A restart alone does not repair them.
+    pub exited: BrokerSet,
     /// The brokers whose proposals of a new ISR the script holds back, or leaves unanswered.
     isr_changes_held: BrokerSet,
     /// The brokers from which the script holds the controller's metadata back.
@@ -347,6 +350,7 @@ impl ClusterStatus {
                 self.down.remove(broker);
                 self.crashed.remove(broker);
                 self.shut_down.remove(broker);
+                self.exited.remove(broker);
                 self.replaced.remove(broker);
                 // A `bounce` step keeps the broker's registration, so only other starts must
                 // register again.
@@ -354,6 +358,7 @@ impl ClusterStatus {
                     self.registering.insert(broker);
                 }
             }
+            EventKind::BrokerExited { broker, .. } => return self.exited.insert(broker),
             EventKind::BrokerFenced { broker, .. } => return self.fenced.insert(broker),
             EventKind::BrokerUnfenced { broker, .. } => return self.fenced.remove(broker),
             EventKind::BrokerRegistered { broker, .. } => return self.registering.remove(broker),

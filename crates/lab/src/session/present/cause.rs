@@ -129,9 +129,10 @@ impl Ending {
             WaitReason::SmallIsr { missing, min } | WaitReason::HwFrozen { missing, min } => {
                 let in_sync = status.partition.replicas.len().checked_sub(missing.len())?;
                 let needed = (*min as usize).checked_sub(in_sync)?;
-                // A reassignment can remove the broker that returns.
-                let is_enough =
-                    (1..=missing.len()).contains(&needed) && !status.partition.is_reassigning();
+                // The broker that returns can be removed by a reassignment, or exit again.
+                let is_enough = (1..=missing.len()).contains(&needed)
+                    && !status.partition.is_reassigning()
+                    && !missing.iter().any(|id| status.exited.contains(id));
                 let brokers = missing.clone();
                 // The leader adds a broker only once its metadata shows that it is unfenced.
                 let is_informed = !status.metadata_held.contains(status.partition.leader?);
