@@ -732,3 +732,25 @@ fn the_return_of_a_follower_that_exited_is_promised_to_end_nothing() {
          at 2.725s produce 12",
     );
 }
+
+#[test]
+fn a_flip_counts_no_record_as_lost_that_retention_deleted() {
+    assert_passes(
+        check_flips,
+        "set kafka.version=2.4
+         set replicas=1,2
+         set min.insync.replicas=1
+         then propose-isr 1,2
+         after 226ms stop 2
+         then bounce 1
+         after 1.346s produce 12 timeout=270ms
+         after 2.549s retention 4
+         at 6.925s produce 9
+         after 5ms consume 3 from=1 epoch=1
+         after 4.722s heal-controller 1
+         after 7.497s start 2
+         after 1ms produce 3 acks=1
+         then reassign 2
+         after 205ms produce",
+    );
+}

@@ -73,7 +73,7 @@ fn has_harm(side: &Side<'_>, harm: Harm, count: u64) -> bool {
     match harm {
         Harm::Lost if side.result.run.scenario.start.is_none() => {
             let acked = history.acks.iter().flat_map(|ack| ack.records.clone());
-            let acked: BTreeSet<u64> = acked.collect();
+            let acked: BTreeSet<u64> = acked.filter(|it| !history.was_deleted(*it)).collect();
             let missing =
                 |all: &BTreeSet<u64>| all.iter().filter(|it| copies_of(**it) == 0).count();
             (missing(&acked)..=missing(&sent)).contains(&(count as usize))
