@@ -754,3 +754,17 @@ fn a_flip_counts_no_record_as_lost_that_retention_deleted() {
          after 205ms produce",
     );
 }
+
+#[test]
+fn no_repair_is_named_that_a_follower_which_exited_would_spoil() {
+    assert_passes(
+        check_named_repairs,
+        "set kafka.version=0.10
+         set min.insync.replicas=3
+         set replica.lag.time.max.ms=400
+         start leader=1 epoch=5 partition-epoch=8 isr=1,2,3 recovering
+           broker 3 log=3:6 log-start=20 hw=19
+           broker 2 down
+         at 2.725s produce 12",
+    );
+}
