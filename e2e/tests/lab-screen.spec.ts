@@ -151,11 +151,11 @@ for (const [run, query] of [["one run", ""], ["a comparison", "&b.acks=1"]]) {
     const name = button(page, "min.insync.replicas");
     for (const size of [DESKTOP, LAPTOP, PHONE]) {
       await page.setViewportSize(size);
-      const [last, below, sidebar] = await Promise.all(
-        [toggle(page, "min.insync.replicas", "6"), toggle(page, "ELR", "on"), page.locator(".lab-sidebar")].map(box),
+      const [last, below, rows] = await Promise.all(
+        [toggle(page, "min.insync.replicas", "6"), toggle(page, "ELR", "on"), page.locator(".toggle-rows")].map(box),
       );
       expect(last.x + last.width).toBeCloseTo(below.x + below.width, 0);
-      expect(last.x + last.width).toBeLessThanOrEqual(sidebar.x + sidebar.width);
+      expect(last.x + last.width).toBeLessThanOrEqual(rows.x + rows.width);
       expect((await box(name)).height, "the name takes one line").toBeLessThanOrEqual(24);
       await fits(page);
     }
