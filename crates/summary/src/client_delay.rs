@@ -155,8 +155,6 @@ struct Candidate {
     period: Period,
     /// When live play begins to show it, or [`FOREVER`].
     shown_from: Millis,
-    /// Shown candidates that overlap, even through others, share this number. It grows with time.
-    incident: usize,
 }
 
 impl ClientDelays {
@@ -196,8 +194,8 @@ impl ClientDelays {
             .filter_map(|wait| Candidate::of_wait(DelayKind::LateRecords, wait));
 
         ClientDelays {
-            writes: number_incidents(writes.chain(acks).collect()),
-            reads: number_incidents(pauses.chain(reads).chain(late).collect()),
+            writes: sorted_by_start(writes.chain(acks).collect()),
+            reads: sorted_by_start(pauses.chain(reads).chain(late).collect()),
         }
     }
 
@@ -241,7 +239,17 @@ impl ClientDelays {
         let all = self.of(service);
         let begun = &all[..all.partition_point(|it| it.period.start <= now)];
         let shown = begun.iter().filter(|it| it.shown_from <= now);
-        let incident = shown.clone().next_back()?.incident;
+
+        // An incident is the delays that overlap, even through others. One that is not shown yet
+        // joins none, because it may depend on later steps.
+        let mut first_of_incident = 0;
+        let mut reached = Millis(0);
+        for (index, candidate) in shown.clone().enumerate() {
+            if candidate.period.start >= reached {
+                first_of_incident = index;
+            }
+            reached = reached.max(candidate.period.end_or_forever());
+        }
 
         let so_far = |it: &Candidate| ClientDelay {
             kind: it.kind,
@@ -250,7 +258,7 @@ impl ClientDelays {
                 end: Some(it.period.end_or_forever().min(now)),
             },
         };
-        ClientDelay::worst(shown.filter(|it| it.incident == incident).map(so_far))
+        ClientDelay::worst(shown.skip(first_of_incident).map(so_far))
     }
 }
 
@@ -260,7 +268,6 @@ impl Candidate {
             kind,
             period,
             shown_from,
-            incident: 0,
         }
     }
 
@@ -281,15 +288,7 @@ impl Candidate {
     }
 }
 
-/// Sorts `candidates` by their start, and sets [`Candidate::incident`].
-fn number_incidents(mut candidates: Vec<Candidate>) -> Vec<Candidate> {
+fn sorted_by_start(mut candidates: Vec<Candidate>) -> Vec<Candidate> {
     candidates.sort_by_cached_key(|it| it.period.start);
-    let mut incident = 0;
-    let mut reached = Millis(0);
-    for candidate in candidates.iter_mut().filter(|it| it.shown_from != FOREVER) {
-        incident += usize::from(candidate.period.start >= reached);
-        reached = reached.max(candidate.period.end_or_forever());
-        candidate.incident = incident;
-    }
     candidates
 }

@@ -84,3 +84,14 @@ fn a_failed_send_that_a_stale_leader_appends_later_is_no_pause() {
     let pause = answer.client_delay(Service::Reads).expect("a pause").period;
     assert!(pause.end <= Some(Millis(32_000)), "{pause:?}");
 }
+
+#[test]
+fn a_wait_that_a_later_repair_ends_joins_no_pauses_before_it() {
+    // One record is read at 10.1 s, between two pauses. The next waits through both.
+    let faults = "at 0 traffic every 500ms for 40s / at 1ms kill 3 / at 504ms kill 2";
+    for future in ["at 12s check", "at 12s start 2"] {
+        let summary = under_traffic("", &format!("{faults} / {future}"));
+        let shown = summary.delays.at(Service::Reads, Millis(11_500));
+        assert_eq!(outline(shown), "NothingNew 101+14", "{future}");
+    }
+}
