@@ -1,7 +1,7 @@
 // An experiment's task notices a wrong run, and remembers a finished one. The native tests try every experiment's goals.
 import type { Locator, Page } from "@playwright/test";
 import type { Clock } from "../helpers/clock";
-import { button } from "../helpers/lab";
+import { box, button } from "../helpers/lab";
 import { expect, open, ready, test } from "../helpers/page";
 
 const SPEED = 8;
@@ -42,6 +42,13 @@ test("stalling the wrong broker and crashing the leader suggests Reset, which st
   await button(task(page), "Reset and try again").click();
   await expect(button(experiment(page), "Play")).toBeFocused();
   await expect(task(page)).toHaveText(/crash the leader$/);
+});
+
+test("an experiment keeps no rows for the toggles that it lacks", async ({ page }) => {
+  await start(page, "acks-on-one-script");
+  const rows = experiment(page).locator(".toggle-rows");
+  const [all, only] = await Promise.all([rows, rows.locator(".toggle")].map(box));
+  expect(all.height).toBe(only.height);
 });
 
 test("shutting every broker down does not finish the task of crashing one", async ({ page, clock }) => {
