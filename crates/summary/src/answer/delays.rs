@@ -438,7 +438,10 @@ mod tests {
             ) => faults,
             Finding::Outage(it) => return variant(it),
             Finding::Loss(it) => return variant(it),
-            other => return variant(other),
+            Finding::Outcome(it) => return variant(it),
+            Finding::Record(it) => return variant(it),
+            Finding::Failure(it) => return variant(it),
+            Finding::Note(it) => return variant(it),
         };
         let name = |named: &NamedFault| match named.fault {
             Fault::Broker(id, kind) => format!("{} {id}", variant(&kind)),
