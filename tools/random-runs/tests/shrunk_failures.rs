@@ -768,3 +768,18 @@ fn no_repair_is_named_that_a_follower_which_exited_would_spoil() {
          at 2.725s produce 12",
     );
 }
+
+#[test]
+fn the_return_of_a_follower_that_may_exit_is_promised_to_end_nothing() {
+    assert_passes(
+        check_present_causes,
+        "set kafka.version=0.10
+         set replica.lag.time.max.ms=400
+         start leader=1 epoch=5 partition-epoch=8 isr=1,2,3 recovering
+           broker 3 log=3:6 log-start=20 hw=19
+           broker 2 log=0:1,1:2,3:7 epochs=0@1 hw=2
+         after 0ms pause-fetch 3
+         after 941ms power-loss 2 keep=0
+         at 960ms start 2",
+    );
+}

@@ -43,7 +43,7 @@ pub struct ClusterStatus {
     pub paused: BrokerSet,
     /// The followers that gave up because their log is longer than the leader's, and have not
     /// started since. A restart alone does not repair them.
-    pub exited: BrokerSet,
+    pub(crate) exited: BrokerSet,
     /// The brokers whose proposals of a new ISR the script holds back, or leaves unanswered.
     isr_changes_held: BrokerSet,
     /// The brokers from which the script holds the controller's metadata back.

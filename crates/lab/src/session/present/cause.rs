@@ -129,10 +129,13 @@ impl Ending {
             WaitReason::SmallIsr { missing, min } | WaitReason::HwFrozen { missing, min } => {
                 let in_sync = status.partition.replicas.len().checked_sub(missing.len())?;
                 let needed = (*min as usize).checked_sub(in_sync)?;
-                // The broker that returns can be removed by a reassignment, or exit again.
+                // The broker that returns can be removed by a reassignment. In an old release, it
+                // exits if its log turns out longer than the leader's.
+                let may_exit =
+                    settings.rules.exits_rather_than_truncate && !settings.unclean_leader_election;
                 let is_enough = (1..=missing.len()).contains(&needed)
                     && !status.partition.is_reassigning()
-                    && !missing.iter().any(|id| status.exited.contains(id));
+                    && !may_exit;
                 let brokers = missing.clone();
                 // The leader adds a broker only once its metadata shows that it is unfenced.
                 let is_informed = !status.metadata_held.contains(status.partition.leader?);
