@@ -17,7 +17,7 @@ use self::answer::RunningAnswer;
 use super::cluster::ClusterView;
 use super::playback::CompactPlayback;
 use super::run_warnings::RunWarnings;
-use super::timelines::charts::boxed::BoxedCharts;
+use super::timelines::charts::ChartsView;
 use super::toggles::Toggles;
 use crate::browser::observe::use_on_screen;
 use crate::i18n::use_text;
@@ -72,7 +72,7 @@ pub fn RunningCluster(
                         {say!(text, LessonReset)}
                     </button>
                 </CompactPlayback>
-                <BoxedCharts panels=parts />
+                <ChartsView panels=parts has_switch=true />
             </div>
             <RunWarnings only=WarningSeverity::Warning />
         </div>

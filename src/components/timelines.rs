@@ -59,13 +59,10 @@ pub fn Timelines(
     /// are.
     #[prop(into, default = Signal::stored(Parts::ALL))]
     panels: Signal<Parts>,
-    /// Fits the view into an embedded widget that is not expanded. Charts get shorter, and Story
-    /// hides rows that do not fit.
+    /// Fits the view into an embedded widget that is not expanded. Story then hides rows that do not
+    /// fit.
     #[prop(optional, into)]
     compact: Signal<bool>,
-    /// Expands that widget.
-    #[prop(optional, into)]
-    on_expand: Option<Callback<()>>,
     /// Whether to show the switch between the Story, Steps and Charts views.
     #[prop(into, default = Signal::stored(true))]
     has_switch: Signal<bool>,
@@ -74,11 +71,7 @@ pub fn Timelines(
     is_in_lab: bool,
 ) -> impl IntoView {
     let lab = use_lab();
-    let timelines = use_timelines(|session| match views::timeline_view(session) {
-        // Charts cuts the finished run at the present by itself, on every tick.
-        TimelineView::Charts => session.until(),
-        TimelineView::Story | TimelineView::Steps => session.horizon(),
-    });
+    let timelines = use_timelines(Session::horizon);
     let options = lab.select(move |session| views::timeline_options(session, panels.get()));
     let timeline_view = lab.select(views::timeline_view);
 
@@ -90,9 +83,7 @@ pub fn Timelines(
             {move || match timeline_view.get() {
                 TimelineView::Story => view! { <StoryView timelines options compact is_in_lab /> }.into_any(),
                 TimelineView::Steps => view! { <StepsView timelines options /> }.into_any(),
-                TimelineView::Charts => view! {
-                    <ChartsView timelines options compact on_expand />
-                }.into_any(),
+                TimelineView::Charts => view! { <ChartsView panels has_switch=true /> }.into_any(),
             }}
         </div>
     }

@@ -1,119 +1,99 @@
-//! The Charts view: the records acked so far, what the HW and each broker do, and the records
-//! readable so far, over time. A run with few sends has a labelled bar for each instead.
+//! The Charts view: four tracks on one time axis. The brokers' states are on top, and their effects
+//! are straight below them.
 //!
-//! [`Counts`] and [`Strip`] are the model. The page and export both show its drawing
-//! ([`Charts::svg`]), which `style/charts.css` styles.
+//! ```text
+//! Brokers              B1 [ leader        | crashed                 ]
+//!                      B2 [ in sync                  | new leader   ]
+//! Producer acks           [ · · · · · · · [ stopped  ]| · · · · · · ]
+//! Follower HW lag      HW [ rising        | stuck    | rising       ]
+//!                          ─────────────────────────────────────────
+//! Consumer visibility     [ · · · · · · · [ nothing new ]| · · · · ·]
+//! ```
+//!
+//! [`Tracks`] is the model of one run. The page and export both show its drawing ([`Charts::svg`]),
+//! which `style/charts.css` styles.
 
 mod axes;
-mod chart;
-mod counts;
+mod client;
 mod draw;
 mod drawing;
 mod fold;
 mod incidents;
-mod initial;
-mod lab;
 mod labels;
+mod lag_track;
 mod lags;
 mod lanes;
-mod legend;
 mod outages;
+mod passages;
+mod periods;
+mod ribbons;
 mod rows;
-mod size;
-mod strips;
 #[cfg(test)]
 mod tests;
 mod upcoming;
 mod values;
 mod waits;
 
-use highwater_core::kafka::ids::Millis;
+use highwater_core::kafka::ids::{BrokerId, Millis};
+use highwater_core::scenario::Placement;
 use highwater_i18n::arg::millis;
 use highwater_i18n::{Text, say};
+use highwater_summary::Service;
+use highwater_summary::scenes::has_steady_traffic;
 
+use crate::part::Parts;
 use crate::side::Side;
 use crate::steps::labels::{clock_time, duration};
-use crate::timeline::Pace;
 use crate::view::{Panel, Source, TimelineOptions, all_brokers};
 pub use axes::{Axes, live_axis_length};
-use chart::{Chart, MAX_SENDS_DRAWN_AS_BARS};
-use counts::Passages;
-pub use counts::{Counts, Level, Loss};
-pub use drawing::{ChartDrawing, Plot};
+pub use client::{Band, ClientTrack, Dot};
+pub use draw::{Frame, Heights};
+pub use drawing::{ChartDrawing, Track, TrackArea};
 use fold::Fold;
 pub use incidents::IncidentKind;
 use incidents::{LabelledBar, incident_bars};
 pub use labels::Label;
+pub use lag_track::{Backlog, Follower, Harm, LagTrack};
 pub use lags::{Lag, Lags};
 pub use lanes::Lanes;
-pub use size::{ChartSize, LiveLayout, PlotSize};
-pub(crate) use strips::BROKER_COLOUR_COUNT;
-pub use strips::{
-    BrokerState, HwState, Lack, LagLabel, LagPlace, Segment, State, Strip, Times, Trouble,
-};
+use passages::Passages;
+pub use periods::Times;
+pub(crate) use ribbons::BROKER_COLOUR_COUNT;
+pub use ribbons::{BrokerState, HwState, Lack, Ribbon, Segment, State, Trouble};
 use upcoming::UpcomingStep;
 pub use values::send_at;
 
-/// The three charts of one run, or of two compared runs on the same scales.
+/// Up to this many sends, each can have a labelled bar instead of a dot. In a comparison, the run
+/// with more sends decides.
+const MAX_SENDS_WITH_BARS: usize = 8;
+/// The same in a lesson's lanes, which share the screen with a cluster.
+const MAX_SENDS_WITH_BARS_IN_LANES: usize = 3;
+
+/// The tracks of one run, or of two compared runs on the same scales.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Charts {
     /// The first and the last millisecond of the time axis.
-    pub range: (Millis, Millis),
+    pub range: Times,
     form: Form,
+    /// The timelines that are shown below the brokers.
+    panels: Vec<Panel>,
     /// Whether the time axis has ticks and labels.
     has_scale: bool,
     /// Whether `range` follows the incident. Otherwise it was given, or is the whole run.
     is_cropped: bool,
     /// See [`Charts::hold_axes`].
-    held_axes: Option<Axes>,
-    /// See [`Charts::in_lab`].
-    is_in_lab: bool,
+    held_lag: u64,
     fold: Option<Fold>,
-    words: Words,
-    /// Run A, then run B if there is one. Lanes may append further sides that only fix the layout.
-    sides: Vec<RunCharts>,
-}
-
-/// The words that every drawing can have.
-#[derive(Clone, Debug, PartialEq, Eq)]
-struct Words {
-    waiting: String,
-    lost: String,
-    /// The names of the line and the area in the lanes: in full, then in fewer words.
-    keys: [[String; 2]; 3],
-    /// The scale of the lanes, with `{n}` for the number, which [`Charts::hold_axes`] can change.
-    lane_height: String,
-    /// Each abbreviation in the strips, and its explanation for their legend.
-    terms: [(&'static str, String); 2],
-}
-
-impl Words {
-    fn new(text: &Text) -> Words {
-        Words {
-            waiting: say!(text, TimelineKeyWait),
-            lost: say!(text, ChartLost),
-            keys: [
-                [say!(text, ChartKeyHwLag), say!(text, ChartKeyNotCopied)],
-                [say!(text, TimelineKeyLag), say!(text, ChartKeyNotCopied)],
-                [
-                    say!(text, ChartKeyHwLagShort),
-                    say!(text, ChartKeyNotCopiedShort),
-                ],
-            ],
-            lane_height: say!(text, ChartLaneHeight, n = "{n}"),
-            terms: [
-                ("ISR", say!(text, StoryKeyIsr)),
-                ("ELR", say!(text, StoryKeyElr)),
-            ],
-        }
-    }
+    words: draw::Words,
+    /// Run A, then run B if there is one. Lanes may append further runs that only fix the layout.
+    runs: Vec<Tracks>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Form {
-    /// The Charts view of the lab and of pictures.
+    /// A finished run.
     Full,
-    /// The same during live play, drawn up to `now`. Its layout does not depend on what happens.
+    /// Live play, drawn up to `now`. Its layout does not depend on what happens.
     Live { now: Millis },
     /// A lesson's [`Lanes`]. A wait that has not ended reaches to `now`.
     Lanes {
@@ -132,6 +112,15 @@ impl Form {
         }
     }
 
+    /// Whether this many sends can have a bar each.
+    fn allows_bars(self, sends: usize) -> bool {
+        match self {
+            Form::Full => sends <= MAX_SENDS_WITH_BARS,
+            Form::Live { .. } => false,
+            Form::Lanes { .. } => sends <= MAX_SENDS_WITH_BARS_IN_LANES,
+        }
+    }
+
     fn is_lanes(self) -> bool {
         matches!(self, Form::Lanes { .. })
     }
@@ -145,7 +134,7 @@ impl Form {
     }
 }
 
-/// The part of a run that charts are built for.
+/// The part of a run that tracks are built for.
 #[derive(Clone, Copy)]
 struct Scope {
     form: Form,
@@ -154,41 +143,104 @@ struct Scope {
     /// The part of `range` that the time axis has.
     shown: Times,
     is_whole_run: bool,
+    /// Whether to show the outages of writes and reads.
+    has_outages: bool,
 }
 
 impl Scope {
-    /// Whether the only duration in a client's chart is that of its tile.
+    /// Whether the only duration in a client's track is that of its tile.
     fn repeats_tiles(self, source: &Source<'_>) -> bool {
         self.is_whole_run && source.run.scenario.has_traffic()
     }
 }
 
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-struct RunCharts {
+/// The four tracks of one run.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Tracks {
     name: String,
+    pub brokers: Vec<Ribbon>,
+    pub acks: ClientTrack,
+    pub lag: LagTrack,
+    pub reads: ClientTrack,
     /// The time up to which the run is drawn.
     end: Millis,
-    pace: Pace,
-    /// The HW's strip, then the brokers'.
-    strips: Vec<Strip>,
+    /// The usual time between two sends, if they are steady.
+    interval: Option<Millis>,
     upcoming: Vec<UpcomingStep>,
-    /// The incidents that no strip shows.
+    /// The incidents above a lesson's lanes.
     incidents: Vec<LabelledBar>,
-    /// The strips and incidents as phrases, for screen readers.
+    /// The brokers' states and the incidents as phrases, for screen readers.
     history: Vec<String>,
-    charts: Vec<Chart>,
+}
+
+impl Tracks {
+    fn new(
+        source: &Source<'_>,
+        passages: &Passages,
+        brokers: &[BrokerId],
+        scope: Scope,
+        text: &Text,
+    ) -> Tracks {
+        let timeline = source.timeline;
+        let client = |service| ClientTrack::new(service, source, passages, scope, text);
+        let reads = client(Service::Reads);
+
+        // The brief lag after each send is noise under traffic, but all that a few sends cause.
+        let lags_of = if reads.has_bars() {
+            Lags::exact
+        } else {
+            Lags::levelled
+        };
+        let lags: Vec<Lags> = brokers.iter().map(|id| lags_of(timeline, *id)).collect();
+        let ribbons: Vec<Ribbon> = (0..brokers.len())
+            .map(|index| Ribbon::of_broker(source, brokers[index], index, &lags[index].leo, text))
+            .collect();
+
+        let has_interval = has_steady_traffic(source.run);
+        Tracks {
+            name: source.name.clone(),
+            acks: client(Service::Writes),
+            lag: LagTrack::new(source, &ribbons, lags, reads.has_bars(), scope, text),
+            reads,
+            brokers: ribbons,
+            end: scope.form.now(source),
+            interval: has_interval.then_some(timeline.progress.interval),
+            upcoming: Vec::new(),
+            incidents: Vec::new(),
+            history: Vec::new(),
+        }
+    }
+
+    /// The producer's or the consumer's track.
+    pub fn client(&self, panel: Panel) -> Option<&ClientTrack> {
+        match panel {
+            Panel::Acks => Some(&self.acks),
+            Panel::Lag => None,
+            Panel::Visibility => Some(&self.reads),
+        }
+    }
+
+    /// A track's data as labelled bars. Empty if there are too many sends.
+    fn rows(&self, panel: Panel) -> &[LabelledBar] {
+        self.client(panel).map_or(&self.lag.rows, |it| &it.rows)
+    }
+
+    /// The HW's ribbon, and then the brokers'.
+    fn ribbons(&self) -> impl Iterator<Item = &Ribbon> {
+        [&self.lag.hw].into_iter().chain(&self.brokers)
+    }
 }
 
 impl Charts {
     /// Builds the charts of one run, or of two compared runs.
     pub fn new(sources: &[Source<'_>], options: &TimelineOptions, text: &Text) -> Charts {
         let end = last_end(sources);
-        let has_many_sends = |it: &Source<'_>| it.timeline.sends.len() > MAX_SENDS_DRAWN_AS_BARS;
+        let has_many_sends = |it: &Source<'_>| it.timeline.sends.len() > MAX_SENDS_WITH_BARS;
         let crop = |passages: &[Passages]| {
             let is_wanted = sources.iter().any(has_many_sends);
             is_wanted.then(|| axes::incident_range(sources, passages, end))
         };
-        Charts::with_strips(sources, options, Form::Full, end, &crop, text)
+        Charts::cropped(sources, options, Form::Full, end, &crop, text)
     }
 
     /// Builds a frame of live play, on a time axis that reaches to `end` unless it starts late. The
@@ -201,11 +253,11 @@ impl Charts {
     ) -> Charts {
         let now = last_end(sources);
         let crop = |passages: &[Passages]| Some(axes::live_range(sources, passages, now, end));
-        Charts::with_strips(sources, options, Form::Live { now }, end, &crop, text)
+        Charts::cropped(sources, options, Form::Live { now }, end, &crop, text)
     }
 
     /// `crop` may narrow the time axis, unless `options` give its range.
-    fn with_strips(
+    fn cropped(
         sources: &[Source<'_>],
         options: &TimelineOptions,
         form: Form,
@@ -216,104 +268,119 @@ impl Charts {
         let passages: Vec<Passages> = sources.iter().map(Passages::of).collect();
         let range = time_axis(options.range.unwrap_or((Millis(0), end)));
         let cropped = options.range.map_or_else(|| crop(&passages), |_| None);
-        let shown = cropped.map_or(range, time_axis);
         let scope = Scope {
             form,
             range,
-            shown,
+            shown: cropped.map_or(range, time_axis),
             is_whole_run: options.range.is_none(),
+            has_outages: true,
         };
 
-        let brokers = all_brokers(sources.iter().map(|source| source.timeline));
-        let side = |(source, passages): (&Source<'_>, &Passages)| {
-            let strips = strips::strips(source, &brokers, shown, text);
-
+        let mut charts = Charts::of_scope(sources, &passages, options.panels, scope, text);
+        charts.is_cropped = cropped.is_some();
+        for (run, source) in charts.runs.iter_mut().zip(sources) {
             let incidents = incident_bars(source, form, range, &|_| true, text);
-            let mut history: Vec<String> = incidents.into_iter().map(|bar| bar.label).collect();
-            history.extend(
-                strips
-                    .iter()
-                    .filter_map(|strip| strip.describe(range, text)),
-            );
+            let states = run.ribbons().filter_map(|it| it.describe(range, text));
+            let incidents = incidents.into_iter().map(|bar| bar.label);
+            run.history = incidents.chain(states).collect();
+        }
+        charts
+    }
 
-            let has_no_strip = |kind| kind == IncidentKind::Duplicate;
-            let panels = Panel::ALL
-                .into_iter()
-                .filter(|panel| options.panels.has(*panel));
-            RunCharts {
-                name: source.name.clone(),
-                end: source.timeline.end,
-                pace: source.timeline.progress.pace,
-                upcoming: Vec::new(),
-                incidents: incident_bars(source, form, range, &has_no_strip, text),
-                history,
-                charts: panels
-                    .map(|panel| Chart::new(panel, source, passages, &strips, scope, text))
-                    .collect(),
-                strips,
-            }
-        };
-
+    fn of_scope(
+        sources: &[Source<'_>],
+        passages: &[Passages],
+        panels: Parts,
+        scope: Scope,
+        text: &Text,
+    ) -> Charts {
+        let brokers = all_brokers(sources.iter().map(|source| source.timeline));
+        let runs = sources.iter().zip(passages);
         Charts {
-            range: shown,
-            form,
+            range: scope.shown,
+            form: scope.form,
+            panels: Panel::ALL
+                .into_iter()
+                .filter(|it| panels.has(*it))
+                .collect(),
             has_scale: true,
-            is_cropped: cropped.is_some(),
-            held_axes: None,
-            is_in_lab: false,
+            is_cropped: false,
+            held_lag: 0,
             fold: None,
-            words: Words::new(text),
-            sides: sources.iter().zip(&passages).map(side).collect(),
+            words: draw::Words::new(text),
+            runs: runs
+                .map(|(source, passages)| Tracks::new(source, passages, &brokers, scope, text))
+                .collect(),
         }
     }
 
-    /// The HW's strip and then the brokers', in one run.
-    pub fn strips(&self, side: Side) -> &[Strip] {
-        self.sides
-            .get(side.index())
-            .map_or(&[], |side| &side.strips)
+    /// Groups the brokers by zone, as the cluster's rows do.
+    pub fn in_zone_order(mut self, placement: &Placement) -> Charts {
+        let zones = placement.zones().into_iter();
+        let zones: Vec<_> = zones.map(|zone| placement.brokers_in(zone)).collect();
+        let zone_of = |ribbon: &Ribbon| {
+            let broker = ribbon.broker?;
+            zones.iter().position(|zone| zone.contains(&broker))
+        };
+        for run in &mut self.runs {
+            run.brokers.sort_by_cached_key(zone_of);
+        }
+        self
     }
 
-    /// The data of the producer's or the consumer's chart, if it is shown.
-    pub fn counts(&self, side: Side, panel: Panel) -> Option<&Counts> {
-        self.chart(side, panel).map(|chart| &chart.counts)
-    }
-
-    /// All labels of that chart, the worst first. Two at most are drawn.
-    pub fn labels(&self, side: Side, panel: Panel) -> &[Label] {
-        self.chart(side, panel).map_or(&[], |chart| &chart.labels)
+    /// The model of one run.
+    ///
+    /// # Panics
+    /// If `side` is B outside a comparison.
+    pub fn tracks(&self, side: Side) -> &Tracks {
+        &self.runs[side]
     }
 
     /// The name of one run. It is empty outside a comparison.
     pub fn name(&self, side: Side) -> &str {
-        self.sides.get(side.index()).map_or("", |side| &side.name)
+        self.runs.get(side.index()).map_or("", |run| &run.name)
     }
 
-    /// Describes the charts of one run for screen readers: the incidents, and each chart's labels.
-    pub fn describe(&self, side: Side) -> String {
-        let parts = self.sides.get(side.index()).into_iter().flat_map(|side| {
-            let history = side.history.iter().map(String::as_str);
-            history.chain(side.charts.iter().map(|chart| chart.summary.as_str()))
-        });
-        parts.collect::<Vec<_>>().join("; ")
+    /// Describes `shown`, or else every run, for screen readers: the incidents, and each track's
+    /// facts.
+    pub fn describe(&self, shown: Option<Side>, text: &Text) -> String {
+        self.describe_with(&self.panels, shown, text)
     }
 
     /// Like [`Charts::describe`], without the figures that change in every frame of live play.
-    pub fn describe_incidents(&self, side: Side) -> String {
-        self.sides
-            .get(side.index())
-            .map_or_else(String::new, |side| side.history.join("; "))
+    pub fn describe_incidents(&self, shown: Option<Side>, text: &Text) -> String {
+        self.describe_with(&[], shown, text)
     }
 
-    /// The labels of all outages of that chart, whether or not they are shaded.
-    pub fn outage_labels(&self, side: Side, panel: Panel) -> impl Iterator<Item = &str> {
-        let bands = self.chart(side, panel).into_iter().flat_map(|it| &it.bands);
-        bands.map(|band| band.label.as_str())
+    fn describe_with(&self, panels: &[Panel], shown: Option<Side>, text: &Text) -> String {
+        let describe_run = |side| {
+            let run = self.tracks(side);
+            let summary = |panel: &Panel| {
+                let facts = match run.client(*panel) {
+                    _ if self.form.is_lanes() && self.allows_bars() => run.describe_bars(*panel),
+                    Some(client) => client.describe(),
+                    None => run.lag.describe(),
+                };
+                detail(text, panel.title(text), &facts.join(", "))
+            };
+            let parts = run.history.iter().cloned();
+            let parts: Vec<String> = parts.chain(panels.iter().map(summary)).collect();
+            detail(text, run.name.clone(), &parts.join("; "))
+        };
+        let runs: Vec<String> = self.sides(shown).into_iter().map(describe_run).collect();
+        runs.join("; ")
     }
 
-    fn chart(&self, side: Side, panel: Panel) -> Option<&Chart> {
-        let charts = &self.sides.get(side.index())?.charts;
-        charts.iter().find(|chart| chart.panel == panel)
+    /// The runs that a drawing has: `shown`, or else all.
+    fn sides(&self, shown: Option<Side>) -> Vec<Side> {
+        let all = Side::of_runs(self.runs.len());
+        all.filter(|side| shown.is_none_or(|shown| shown == *side))
+            .collect()
+    }
+
+    /// Whether every run has so few sends that each can have a bar.
+    fn allows_bars(&self) -> bool {
+        self.runs.iter().all(|run| run.reads.has_bars())
     }
 
     /// The time up to which a frame of live play is drawn. `None` for other charts.
@@ -352,12 +419,20 @@ impl Charts {
     }
 }
 
+/// "Name: details", or the one of them that is not empty.
+fn detail(text: &Text, name: String, details: &str) -> String {
+    if name.is_empty() || details.is_empty() {
+        return name + details;
+    }
+    say!(text, TimelineDetail, a = name, b = details.to_owned())
+}
+
 fn last_end(sources: &[Source<'_>]) -> Millis {
     let ends = sources.iter().map(|source| source.timeline.end);
     ends.max().unwrap_or_default()
 }
 
 /// Makes an axis at least 1 ms long, because [`Charts::fraction`] divides by its length.
-fn time_axis((from, to): (Millis, Millis)) -> (Millis, Millis) {
+fn time_axis((from, to): Times) -> Times {
     (from, to.max(from.plus(Millis(1))))
 }

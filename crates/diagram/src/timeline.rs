@@ -27,8 +27,8 @@ use highwater_summary::{
 };
 
 use delays::Delays;
+pub(crate) use progress::Progress;
 pub use progress::RecordProblem;
-pub(crate) use progress::{Pace, Progress};
 
 /// A run as point events ([`Mark`]) and intervals ([`Span`]), each assigned to a column ([`Lane`]).
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -365,7 +365,7 @@ impl Timeline {
         timeline.add_outages(&visible_run);
         stalls::add_hw_stalls(&mut timeline, &visible_run);
         let read_pause = summary.answer.read_pause.map(|pause| pause.period);
-        timeline.progress = Progress::new(&visible_run, &timeline.sends, read_pause);
+        timeline.progress = Progress::new(&visible_run, &timeline, read_pause);
 
         timeline.delays = Delays::new(summary);
         if until.is_some() {

@@ -87,7 +87,7 @@ pub enum TimelineView {
     Story,
     /// A table with a row for each time at which something changes.
     Steps,
-    /// Three charts on a linear time axis.
+    /// The brokers and the three timelines as tracks on one time axis.
     Charts,
 }
 

@@ -233,6 +233,29 @@ impl ClientDelays {
             .collect()
     }
 
+    /// The union of the delays of `service`. Up to `now`, it has only those that live play shows,
+    /// and one that goes on has no end.
+    pub fn periods(&self, service: Service, now: Option<Millis>) -> Vec<Period> {
+        let now = now.unwrap_or(FOREVER);
+        let mut union: Vec<Period> = Vec::new();
+        for candidate in self.of(service).iter().filter(|it| it.shown_from <= now) {
+            let start = candidate.period.start;
+            let end = candidate.period.end.filter(|end| *end <= now);
+            // A delay that has just begun may still turn out too brief to count.
+            if end.is_none() && now.since(start) < LONG_WAIT {
+                continue;
+            }
+
+            match union.last_mut() {
+                Some(last) if start <= last.end_or_forever() => {
+                    last.end = last.end.zip(end).map(|(a, b)| a.max(b));
+                }
+                _ => union.push(Period { start, end }),
+            }
+        }
+        union
+    }
+
     /// The duration of the current or last incident of `service`, as far as it has come by `now`.
     /// A delay that goes on ends at `now`.
     pub fn at(&self, service: Service, now: Millis) -> Option<ClientDelay> {

@@ -16,7 +16,7 @@ use crate::i18n::use_text;
 use crate::store::use_lab;
 
 /// The boxes that clip their rows until "Show all". Legends are outside them.
-const CLIPPING_BOXES: &str = ".cl-boards, .timelines-scroll, .messages-scroll";
+const CLIPPING_BOXES: &str = ".cl-boards, .timelines-scroll, .chart-box, .messages-scroll";
 
 /// Story and Charts shrink by themselves, and the cluster gets smaller cells. A diagram that is
 /// still too tall fades out above a button that shows the rest.
@@ -58,19 +58,18 @@ pub fn Diagrams(parts: Parts, expanded: RwSignal<bool>) -> impl IntoView {
     });
 
     let compact = Signal::derive(move || !expanded.get());
-    let show_all = Callback::new(move |()| expanded.set(true));
     view! {
         <div class="widget-diagrams" class:widget-tight=is_tight node_ref=node>
             {parts.has(FigurePart::Cluster).then(|| view! { <ClusterView parts=cluster_parts /> })}
             {parts.has(FigurePart::Requests).then(|| view! { <SequenceDiagrams compact /> })}
             {parts.has_any(&[PartView::Timelines]).then(|| view! {
-                <Timelines panels=parts compact on_expand=show_all has_switch=expanded />
+                <Timelines panels=parts compact has_switch=expanded />
             })}
             <button
                 type="button"
                 class="link widget-rest"
                 hidden=move || !is_cut.get()
-                on:click=move |_| show_all.run(())
+                on:click=move |_| expanded.set(true)
             >
                 {say!(text, WidgetShowRest)}
             </button>

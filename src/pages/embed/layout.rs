@@ -106,7 +106,7 @@ pub fn root_classes(widget: Widget, root: NodeRef<Main>) -> Memo<String> {
                 .any(|part| b.result.answer().differs(a.answer(), part))
         });
 
-        // Charts drop their values, and the style sheet drops words of a pair's or a tree's tiles.
+        // Charts drops its playback caption, and the style sheet words of a pair's or a tree's tiles.
         let folds_unseen = is_charts || (has_tiles && (compared.is_some() || is_tree.get()));
 
         let classes = [

@@ -6,8 +6,7 @@
 use std::sync::Arc;
 
 use highwater_core::kafka::ids::Millis;
-use highwater_diagram::charts::{ChartDrawing, Charts};
-use highwater_diagram::side::Side;
+use highwater_diagram::charts::{ChartDrawing, Charts, Frame};
 use highwater_i18n::say;
 use highwater_lab::puzzle;
 use highwater_lab::session::RunResult;
@@ -36,7 +35,7 @@ pub fn FrontCharts(run: Signal<Arc<RunResult>>, playhead: Memo<Option<Millis>>) 
             text,
             TimelineDetail,
             a = say!(text, TimelineCharts),
-            b = charts.read().describe(Side::A)
+            b = charts.read().describe(None, text)
         )
     };
     let drawings =
@@ -58,14 +57,18 @@ fn Drawing(
     let is_drawn = Memo::new(move |_| !cfg!(target_arch = "wasm32") || shown_width.get() > 0);
     let drawing = Memo::new(move |_| {
         if is_drawn.get() {
-            charts.read().svg_within(Side::A, width, height)
+            charts.read().svg(Frame {
+                height: Some(height),
+                ..Frame::of_width(width)
+            })
         } else {
             ChartDrawing::default()
         }
     });
     let line = move || {
         let fraction = charts.read().mark_at(playhead.get()?)?;
-        Some(drawing.read().line_path(fraction))
+        let drawing = drawing.read();
+        Some(drawing.line_path(drawing.x_of(fraction)))
     };
 
     // The playhead has its own layer, so that moving it does not repaint the charts' texts.
@@ -73,7 +76,7 @@ fn Drawing(
     view! {
         <div class=name node_ref=node>
             <svg aria-hidden="true" viewBox=view_box.clone()>
-                <g inner_html=move || drawing.read().markup.clone() />
+                <g inner_html=move || drawing.read().markup() />
             </svg>
             <svg class="front-playhead" aria-hidden="true" viewBox=view_box><path d=line /></svg>
         </div>

@@ -12,7 +12,7 @@ use super::state::use_page;
 use crate::browser::focus;
 use crate::components::messages::MessagesView;
 use crate::components::timelines::Timelines;
-use crate::components::timelines::charts::boxed::BoxedCharts;
+use crate::components::timelines::charts::ChartsView;
 use crate::i18n::use_text;
 
 /// Matches the tabs and their panel.
@@ -68,9 +68,7 @@ pub fn Panels() -> impl IntoView {
     let page = use_page();
 
     let content = move || match page.panel.get() {
-        Panel::Timeline(TimelineView::Charts) => {
-            view! { <BoxedCharts is_in_lab=true /> }.into_any()
-        }
+        Panel::Timeline(TimelineView::Charts) => view! { <ChartsView folds_gap=true /> }.into_any(),
         Panel::Timeline(_) => view! { <Timelines has_switch=false is_in_lab=true /> }.into_any(),
         Panel::Messages => view! { <MessagesView /> }.into_any(),
         Panel::Script => view! { <ScriptView /> }.into_any(),
@@ -82,7 +80,6 @@ pub fn Panels() -> impl IntoView {
             <div class="lab-tabbar"><Tabs /><UndoButtons /></div>
             <div
                 class="lab-panel"
-                class:lab-panel-pair=page.comparing
                 data-panel=move || page.panel.get().name()
                 role="tabpanel"
                 aria-labelledby=move || page.panel.get().tab_id()

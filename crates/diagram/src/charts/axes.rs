@@ -1,12 +1,12 @@
-//! The ranges of the axes, which the clients' charts and compared runs share.
+//! The ranges of the axes, which compared runs share.
 
 use highwater_core::kafka::ids::Millis;
-use highwater_summary::{ClusterStatus, LONG_WAIT};
+use highwater_summary::{ClusterStatus, LONG_WAIT, Service};
 
 use super::Charts;
-use super::counts::Passages;
-use crate::timeline::Pace;
-use crate::view::{Panel, Source};
+use super::passages::Passages;
+use super::periods::{Times, intersection};
+use crate::view::Source;
 
 /// The quiet time that the time axis keeps before an incident, and after it.
 const QUIET_BEFORE: Millis = Millis(30_000);
@@ -15,10 +15,12 @@ const QUIET_AFTER: Millis = Millis(15_000);
 const SHORT_LIVE_AXES: [u64; 4] = [30_000, 60_000, 120_000, 180_000];
 /// The next length, which then doubles.
 const LONG_LIVE_AXIS: u64 = 300_000;
-/// A lane is at least this many records high, so that a normal lag of one record looks small.
+/// The plot is at least this many records high, so that a normal lag of one record looks small.
 const MIN_LAG_AXIS: u64 = 20;
 /// The same if each send has a bar, and that lag is what there is to see.
 const MIN_LAG_AXIS_OF_FEW_SENDS: u64 = 4;
+/// The width of a narrow time axis. A lag that lasts for less than a pixel does not set the scale.
+const AXIS_PIXELS: u64 = 300;
 
 /// The shortest time axis of live play that is at least `length` long.
 pub fn live_axis_length(length: Millis) -> Millis {
@@ -28,11 +30,7 @@ pub fn live_axis_length(length: Millis) -> Millis {
 }
 
 /// The part of finished runs that covers their incidents: all of them, if they have none.
-pub(super) fn incident_range(
-    sources: &[Source<'_>],
-    passages: &[Passages],
-    end: Millis,
-) -> (Millis, Millis) {
+pub(super) fn incident_range(sources: &[Source<'_>], passages: &[Passages], end: Millis) -> Times {
     let times: Vec<Millis> = sources
         .iter()
         .zip(passages)
@@ -50,7 +48,7 @@ pub(super) fn live_range(
     passages: &[Passages],
     now: Millis,
     end: Millis,
-) -> (Millis, Millis) {
+) -> Times {
     let first = sources.iter().zip(passages).flat_map(incident_times).min();
     match first.map(|at| at.since(QUIET_BEFORE)) {
         None | Some(Millis(0)) => (Millis(0), end),
@@ -88,10 +86,10 @@ fn incident_times((source, passages): (&Source<'_>, &Passages)) -> Vec<Millis> {
     let changes = states.iter().skip(usize::from(!begins_with_fault));
     let mut times: Vec<Millis> = changes.map(|state| state.start).collect();
 
-    for panel in [Panel::Acks, Panel::Visibility] {
-        for passage in passages.through(panel) {
+    for service in [Service::Writes, Service::Reads] {
+        for passage in passages.through(service) {
             let end = passage.lost.or(passage.left).unwrap_or(timeline.end);
-            let has_failed = passage.lost.is_some() || passage.left.and(passage.failure).is_some();
+            let has_failed = passage.lost.is_some() || passage.has_failed();
             if has_failed || end.since(passage.sent) >= LONG_WAIT {
                 times.extend([passage.sent, end]);
             }
@@ -118,10 +116,8 @@ fn incident_times((source, passages): (&Source<'_>, &Passages)) -> Vec<Millis> {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Axes {
     /// The first and the last millisecond of the time axis.
-    pub range: (Millis, Millis),
-    /// The number of records from the bottom to the top of a client's chart.
-    pub records: u64,
-    /// The lag that fills a broker's lane.
+    pub range: Times,
+    /// The number of records from the bottom to the top of the plot.
     pub lag: u64,
 }
 
@@ -139,59 +135,42 @@ impl Charts {
             self.range = (from, live_end(from, now).max(to));
         }
 
-        let is_same_start = self.range.0 == from;
-        self.held_axes = is_same_start.then_some(earlier);
-    }
-
-    pub fn axes(&self) -> Axes {
-        let charts = self.sides.iter().flat_map(|side| &side.charts);
-        let peak = charts.map(|chart| chart.counts.peak(self.range)).max();
-        let records = peak.unwrap_or(0).saturating_sub(self.first_count());
-        let strips = self.sides.iter().flat_map(|side| &side.strips);
-        let scale = Millis(self.scale_length() as u64);
-        let lags = strips.map(|it| it.peak_lag(self.range, scale));
-        let lag = lags.max().unwrap_or(0);
-
-        // The run's own peaks would make the axes of live play change in every frame.
-        let (records, lag) = if self.form.is_live() {
-            let Pace {
-                interval,
-                records: batch,
-            } = self.sides.first().map(|it| it.pace).unwrap_or_default();
-            let sends = self.range.1.since(self.range.0).0.checked_div(interval.0);
-            let expected = rounded_up(sends.unwrap_or(0).saturating_mul(batch));
-            // The sends at both ends of the axis are one more than it has room for.
-            let needed = records.saturating_sub(batch);
-            (doubled(expected, needed), doubled(MIN_LAG_AXIS, lag))
-        } else if self.shows_each_send() {
-            (rounded_up(records), lag.max(MIN_LAG_AXIS_OF_FEW_SENDS))
-        } else {
-            (rounded_up(records), lag.max(MIN_LAG_AXIS))
-        };
-
-        let held = self.held_axes.unwrap_or_default();
-        Axes {
-            range: self.range,
-            records: records.max(held.records),
-            lag: lag.max(held.lag),
+        if self.range.0 == from {
+            self.held_lag = earlier.lag;
         }
     }
 
-    /// The count at which the y axis starts: that of the lowest line at the left edge.
-    pub(super) fn first_count(&self) -> u64 {
-        let charts = self.sides.iter().flat_map(|side| &side.charts);
-        let clients = charts.filter(|chart| chart.panel != Panel::Lag);
-        let counts = clients.map(|chart| chart.counts.before(self.range.0).counted);
-        counts.min().unwrap_or(0)
+    pub fn axes(&self) -> Axes {
+        let visible = Millis(self.scale_length() as u64 / AXIS_PIXELS);
+        let followers = self.runs.iter().flat_map(|run| &run.lag.followers);
+        let peaks = followers.flat_map(|follower| {
+            let periods = intersection(&follower.following, &[self.range]);
+            [&follower.lags.hw, &follower.lags.leo].map(|lag| lag.peak(&periods, visible))
+        });
+        let peak = peaks.max().unwrap_or(0);
+
+        let lag = if self.form.is_live() {
+            // The run's own peak would change the scale in every frame.
+            MIN_LAG_AXIS.saturating_mul(peak.div_ceil(MIN_LAG_AXIS).next_power_of_two())
+        } else if self.allows_bars() {
+            rounded_up(peak.max(MIN_LAG_AXIS_OF_FEW_SENDS))
+        } else {
+            rounded_up(peak.max(MIN_LAG_AXIS))
+        };
+        Axes {
+            range: self.range,
+            lag: lag.max(self.held_lag),
+        }
     }
 }
 
-/// Rounds up to a number whose half is round too, for the label in the middle of the axis.
+/// Rounds up to one significant digit, or to one and a half: 4, 15, 40, 150.
 fn rounded_up(records: u64) -> u64 {
-    let unit = 2 * 10_u64.pow((records / 3).max(1).ilog10());
-    records.max(1).div_ceil(unit).saturating_mul(unit)
-}
-
-fn doubled(first: u64, needed: u64) -> u64 {
-    first.saturating_mul(needed.div_ceil(first).next_power_of_two())
+    let power = 10_u64.pow(records.max(1).ilog10());
+    let unit = if records < 2 * power {
+        power.div_ceil(2)
+    } else {
+        power
+    };
+    records.div_ceil(unit).saturating_mul(unit)
 }

@@ -1,9 +1,12 @@
-//! The scale of the time axis, which the lab interrupts for one long gap between two scenes.
+//! The scale of the time axis, which can be interrupted for one long gap between two scenes.
 
 use highwater_core::kafka::ids::Millis;
+use highwater_i18n::{Text, say};
+use highwater_summary::scenes::Scene;
 
 use super::Charts;
-use super::strips::Times;
+use super::periods::Times;
+use crate::steps::labels::duration;
 
 /// A gap is folded if it would take more than this share of the time axis.
 const LEAST_SHARE: f64 = 0.8;
@@ -12,7 +15,7 @@ const FOLDED_SHARE: f64 = 1.0 / 3.0;
 
 /// The gap between `scenes` that takes most of `range`, if there is one. The scenes may be those of
 /// several runs, in any order.
-pub(super) fn long_gap(mut scenes: Vec<Times>, range: Times) -> Option<Times> {
+fn long_gap(mut scenes: Vec<Times>, range: Times) -> Option<Times> {
     scenes.sort_by_cached_key(|(start, _)| *start);
     let mut reached = scenes.first()?.1;
     for (start, end) in scenes {
@@ -31,6 +34,22 @@ fn length((from, to): Times) -> f64 {
 }
 
 impl Charts {
+    /// Folds a long gap between `scenes`, which are those of all runs. Steady traffic has no gap, so
+    /// it stays to scale.
+    pub fn with_fold<'a>(mut self, scenes: impl Iterator<Item = &'a Scene>, text: &Text) -> Charts {
+        if self.form.is_live() || self.runs.iter().any(|run| run.interval.is_some()) {
+            return self;
+        }
+
+        let scenes = scenes.map(|scene| (scene.start.at, scene.end.at));
+        self.fold = long_gap(scenes.collect(), self.range).map(|times| {
+            let wait = duration(times.1.since(times.0));
+            let labels = [say!(text, TimelineLater, wait = wait.clone()), wait];
+            Fold { times, labels }
+        });
+        self
+    }
+
     /// The period that the time axis folds. The times before and after it share one scale.
     pub fn fold(&self) -> Option<Times> {
         self.fold.as_ref().map(|fold| fold.times)

@@ -1,7 +1,7 @@
 //! The incidents of a run: faults, partition outages, shutdowns, ISR changes and duplicates.
 //!
-//! Lanes draw them as labelled bars. The full view has strips for all but the duplicates, and gives
-//! the labels to screen readers.
+//! Lanes draw them as labelled bars. Charts has ribbons for all but the duplicates, and gives the
+//! labels to screen readers.
 
 use std::cmp::Ordering;
 
@@ -33,7 +33,7 @@ pub enum IncidentKind {
     BelowMinIsr,
     IsrChange,
     Duplicate,
-    /// Writes or reads stop. These shade a chart instead of having a bar above the charts.
+    /// Writes or reads stop. These shade a lane instead of having a bar above the lanes.
     Outages,
 }
 
@@ -178,7 +178,7 @@ impl IncidentGroup {
         let class = match self.kind {
             _ if self.occurrences.iter().all(Occurrence::is_instant) => INSTANT_CLASS,
             IncidentKind::Hold => WARNING_CLASS,
-            // The state of the partition is only a cause. Each chart shows its own outages, which
+            // The state of the partition is only a cause. Each client's track shows its own outages, which
             // can last longer.
             _ => "chart-quiet",
         };

@@ -1,26 +1,27 @@
-//! The labels in the corner of the producer's and the consumer's chart.
+//! The facts about the records in the producer's and the consumer's track.
 
 use highwater_core::kafka::ids::{Millis, Offset};
 use highwater_i18n::answer::describe_delay;
 use highwater_i18n::{Text, say};
 use highwater_summary::{ClientDelay, LONG_WAIT, Service};
 
-use super::counts::Passage;
 use super::incidents::WARNING_CLASS;
+use super::passages::{Passage, initial_waits};
+use super::periods::Times;
 use super::waits::missing_latency_label;
-use super::{Form, Scope, initial};
+use super::{Form, Scope};
 use crate::steps::labels::duration;
 use crate::timeline::{NoLatency, RecordProblem, SendLatency, Timeline};
-use crate::view::{Panel, Source};
+use crate::view::Source;
 
-/// A fact about the records of one client's chart. The worst is first.
+/// A fact about the records of one client. The worst is first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Label {
     Lost {
         records: u64,
-        /// How many of them the line counts.
-        counted: u64,
-        /// Whether the producer's line counts any of them as sent with `acks=0`.
+        /// How many of them have a cross in this track.
+        served: u64,
+        /// Whether the producer sent any of them with `acks=0`.
         has_unconfirmed: bool,
     },
     Problem(RecordProblem, u64),
@@ -34,57 +35,66 @@ pub enum Label {
     Delay(ClientDelay),
     /// The consumer got nothing new for longer than any record waited.
     NothingNew(Millis),
-    /// The longest wait of a counted record, which is at least a second.
+    /// The longest wait of a record that was served, which is at least a second.
     Waited(Millis),
-    /// The shortest and the longest wait, in a chart that has no other label.
+    /// The shortest and the longest wait, in a track that has no other label.
     Prompt(Millis, Millis),
     /// The waiting records include these offsets of the `start` section. The end is exclusive.
     Initial(Offset, Offset),
 }
 
-/// Returns the labels of the `passages` that are drawn, the worst first.
+/// Returns the labels of the `passages` that are drawn, the worst first, each with the period that
+/// it is about.
 pub(super) fn labels(
     passages: &[Passage],
     source: &Source<'_>,
-    panel: Panel,
+    service: Service,
     scope: Scope,
-) -> Vec<Label> {
+) -> Vec<(Label, Times)> {
     let timeline = source.timeline;
     let (from, to) = scope.shown;
-    let is_drawn = |it: &&Passage| it.sent <= to && it.left.is_none_or(|at| at >= from);
-    let is_lost_later = |it: &&Passage| it.sent <= to && it.lost >= Some(from);
-    let drawn = passages
-        .iter()
-        .filter(|it| is_drawn(it) || is_lost_later(it));
-    let (lost, kept): (Vec<&Passage>, Vec<&Passage>) = drawn.partition(|it| it.lost.is_some());
-    let count = |passages: &[&Passage], is_wanted: &dyn Fn(&Passage) -> bool| -> u64 {
-        let wanted = passages.iter().filter(|it| is_wanted(it));
-        wanted.map(|it| it.records).sum()
+    let is_drawn = |it: &Passage| it.sent <= to && it.left.is_none_or(|at| at >= from);
+    let is_lost_later = |it: &Passage| it.sent <= to && it.lost >= Some(from);
+    let select = |is_wanted: &dyn Fn(&Passage) -> bool| -> Vec<&Passage> {
+        let drawn = passages
+            .iter()
+            .filter(|it| is_drawn(it) || is_lost_later(it));
+        drawn.filter(|it| is_wanted(it)).collect()
+    };
+    let count = |group: &[&Passage]| group.iter().map(|it| it.records).sum();
+    let period = |group: &[&Passage]| {
+        let ends = group.iter().map(|it| it.left.unwrap_or(timeline.end));
+        (group[0].sent, ends.fold(group[0].sent, Ord::max))
     };
     let mut labels = Vec::new();
 
-    let is_ack = panel == Panel::Acks;
+    let is_ack = service == Service::Writes;
     let is_unconfirmed = |send: &SendLatency| is_ack && send.ack == Err(NoLatency::NotRequested);
+    let lost = select(&|it| it.lost.is_some());
     if !lost.is_empty() {
         let mut sends = timeline.sends.iter();
-        labels.push(Label::Lost {
-            records: count(&lost, &|_| true),
-            counted: count(&lost, &|it| it.counted().is_some()),
+        let label = Label::Lost {
+            records: count(&lost),
+            served: count(&select(&|it| it.lost.and(it.served()).is_some())),
             has_unconfirmed: sends.any(|it| it.loss.is_some() && is_unconfirmed(it)),
-        });
+        };
+        labels.push((label, period(&lost)));
     }
 
-    let has_failed = |it: &Passage| it.failure.is_some() && it.left.is_some();
-    let failed = count(&kept, &has_failed);
     if !is_ack {
         labels.extend(problems(timeline, (from, to)));
-        let is_aborted = |label: &Label| matches!(label, Label::Problem(RecordProblem::Aborted, _));
-        if failed > 0 && !labels.iter().any(is_aborted) {
-            labels.push(Label::NeverReadable(failed));
-        }
-    } else if let Some(first) = kept.iter().find(|it| has_failed(it)) {
-        let is_uniform = count(&kept, &|it| it.failure == first.failure) == failed;
-        labels.push(Label::Failed(first.failure.filter(|_| is_uniform), failed));
+    }
+    let failed = select(&|it| it.lost.is_none() && it.has_failed());
+    let is_aborted =
+        |it: &(Label, Times)| matches!(it.0, Label::Problem(RecordProblem::Aborted, _));
+    if !failed.is_empty() && !labels.iter().any(is_aborted) {
+        let why = failed[0].failure;
+        let is_uniform = failed.iter().all(|it| it.failure == why);
+        let label = match service {
+            Service::Writes => Label::Failed(why.filter(|_| is_uniform), count(&failed)),
+            Service::Reads => Label::NeverReadable(count(&failed)),
+        };
+        labels.push((label, period(&failed)));
     }
 
     // During playback, a healthy send would flash as waiting in any frame that catches it.
@@ -93,90 +103,104 @@ pub(super) fn labels(
     } else {
         LONG_WAIT
     };
-    let oldest = kept.iter().find(|it| it.left.is_none());
+    let waiting = select(&|it| it.lost.is_none() && it.left.is_none());
+    let oldest = waiting.first();
     if oldest.is_some_and(|it| timeline.end.since(it.sent) >= least_wait) {
-        labels.push(Label::Waiting(count(&kept, &|it| it.left.is_none())));
+        labels.push((Label::Waiting(count(&waiting)), period(&waiting)));
     }
 
-    let all = lost.iter().chain(&kept);
-    let waits = all.filter_map(|it| Some(it.counted()?.since(it.sent)));
-    let longest = waits.clone().max();
-    let service = if is_ack {
-        Service::Writes
-    } else {
-        Service::Reads
-    };
-    let tile = timeline.delays.of(service).map(Label::Delay);
+    let served = select(&|it| it.served().is_some());
+    let tile = timeline.delays.of(service).map(|delay| {
+        let times = (delay.period.start, delay.period.end.unwrap_or(timeline.end));
+        (Label::Delay(delay), times)
+    });
     if scope.repeats_tiles(source) {
         labels.extend(tile);
     } else {
-        let pause = timeline.progress.read_pause;
-        if let Some(pause) = pause.filter(|it| !is_ack && it.start <= to && it.end >= Some(from))
-            && pause.length() >= longest.unwrap_or_default().plus(LONG_WAIT)
+        let wait_of = |it: &Passage| it.left.unwrap_or(timeline.end).since(it.sent);
+        let slowest = served.iter().copied().max_by_key(|it| wait_of(it));
+        let longest = slowest.map(wait_of).unwrap_or_default();
+
+        if let Some(pause) = timeline.progress.read_pause
+            && let Some(end) = pause.end
+            && !is_ack
+            && (pause.start <= to && from <= end)
+            && pause.length() >= longest.plus(LONG_WAIT)
         {
-            labels.push(Label::NothingNew(pause.length()));
+            labels.push((Label::NothingNew(pause.length()), (pause.start, end)));
         }
 
-        // The label must not understate the amber of records that were never counted.
-        let widest = kept
-            .iter()
-            .map(|it| it.left.unwrap_or(timeline.end).since(it.sent))
-            .max();
-        let is_told = |wait: &Millis| *wait >= LONG_WAIT && widest < Some(wait.plus(LONG_WAIT));
-        // A record's wait during an outage would be a second, slightly different figure for it.
-        let outage = tile.filter(|_| scope.is_whole_run);
-        let wait = longest.filter(is_told);
-        labels.extend(wait.map(|wait| outage.unwrap_or(Label::Waited(wait))));
+        // The label must not understate the wait of records that were never served.
+        let kept = select(&|it| it.lost.is_none());
+        let widest = kept.into_iter().map(wait_of).max();
+        if let Some(slowest) = slowest
+            && longest >= LONG_WAIT
+            && widest < Some(longest.plus(LONG_WAIT))
+        {
+            // A record's wait during an outage would be a second, slightly different figure for it.
+            let outage = tile.filter(|_| scope.is_whole_run);
+            labels.push(outage.unwrap_or((Label::Waited(longest), period(&[slowest]))));
+        }
     }
 
-    // With `acks=0`, the producer's line counts sends, which nobody waits for.
+    // With `acks=0`, the producer's dots are sends, which nobody waits for.
     if labels.is_empty() && !timeline.sends.iter().any(is_unconfirmed) {
-        let prompt = waits.min().zip(longest.filter(|wait| *wait < LONG_WAIT));
-        labels.extend(prompt.map(|(a, b)| Label::Prompt(a, b)));
+        labels.extend(Label::prompt(served.into_iter()).map(|label| (label, scope.shown)));
     }
 
-    if !is_ack {
-        let initial = initial::waits(source).filter(|(_, passage)| is_drawn(&passage));
-        let offsets = initial.map(|it| it.0).reduce(|a, b| a.start..b.end);
-        labels.extend(offsets.map(|it| Label::Initial(it.start, it.end)));
+    let initial = initial_waits(source).filter(|(_, passage)| !is_ack && is_drawn(passage));
+    if let Some((offsets, last)) = initial.reduce(|a, b| (a.0.start..b.0.end, b.1)) {
+        labels.push((Label::Initial(offsets.start, offsets.end), period(&[&last])));
     }
     labels
 }
 
-fn problems(timeline: &Timeline, (from, to): (Millis, Millis)) -> impl Iterator<Item = Label> {
+fn problems(timeline: &Timeline, (from, to): Times) -> impl Iterator<Item = (Label, Times)> {
     use RecordProblem::*;
     let kinds = [InitialLost, Duplicated, Reordered, Skipped, Aborted];
     kinds.into_iter().filter_map(move |kind| {
         let all = timeline.progress.problems.iter();
         let own = all.filter(|(at, problem, _)| *problem == kind && (from..=to).contains(at));
-        let records: u64 = own.map(|(.., records)| records).sum();
-        (records > 0).then_some(Label::Problem(kind, records))
+        let first = own.clone().map(|(at, ..)| *at).min()?;
+        let records = own.map(|(.., records)| records).sum();
+        Some((Label::Problem(kind, records), (first, first)))
     })
 }
 
-/// A label in words.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct LabelText {
-    /// The full text, then any shorter one.
-    pub wordings: Vec<String>,
-    /// The CSS class of its colour, which is empty if nothing is wrong.
-    pub class: &'static str,
-}
-
 impl Label {
-    pub(super) fn text(self, panel: Panel, text: &Text) -> LabelText {
-        let class = match self {
+    /// The waits of `passages`, if all were served within a second.
+    pub(super) fn prompt<'a>(passages: impl Iterator<Item = &'a Passage> + Clone) -> Option<Label> {
+        let waits = passages.filter_map(|it| Some(it.served()?.since(it.sent)));
+        let longest = waits.clone().max().filter(|wait| *wait < LONG_WAIT)?;
+        Some(Label::Prompt(waits.min()?, longest))
+    }
+
+    pub(super) fn is_prompt(&self) -> bool {
+        matches!(self, Label::Prompt(..))
+    }
+
+    pub(super) fn is_duration(&self) -> bool {
+        use Label::*;
+        matches!(self, Delay(_) | NothingNew(_) | Waited(_))
+    }
+
+    /// Whether it tells of records that are lost, failed or still wait.
+    pub(super) fn is_harm(&self) -> bool {
+        !self.is_duration() && !matches!(self, Label::Prompt(..) | Label::Initial(..))
+    }
+
+    /// The CSS class of its colour, which is empty if nothing is wrong.
+    pub(super) fn class(self) -> &'static str {
+        match self {
             Label::Lost { .. } | Label::Problem(RecordProblem::InitialLost, _) => "chart-loss",
             Label::Prompt(..) | Label::Initial(..) => "",
             _ => WARNING_CLASS,
-        };
-        LabelText {
-            wordings: self.wordings(panel == Panel::Acks, text),
-            class,
         }
     }
 
-    fn wordings(self, is_ack: bool, text: &Text) -> Vec<String> {
+    /// The full text, then any shorter one.
+    pub(super) fn wordings(self, service: Service, text: &Text) -> Vec<String> {
+        let is_ack = service == Service::Writes;
         let ended = |why, n: u64| {
             say!(
                 text,
@@ -188,13 +212,13 @@ impl Label {
         match self {
             Label::Lost {
                 records: n,
-                counted,
+                served,
                 has_unconfirmed,
             } => {
-                let full = match (is_ack, counted) {
+                let full = match (is_ack, served) {
                     _ if has_unconfirmed => Some(say!(text, ChartSentThenLost, n)),
-                    (true, _) if counted == n => Some(say!(text, ChartAckedThenLost, n)),
-                    (false, _) if counted == n => Some(say!(text, ChartReadableThenLost, n)),
+                    (true, _) if served == n => Some(say!(text, ChartAckedThenLost, n)),
+                    (false, _) if served == n => Some(say!(text, ChartReadableThenLost, n)),
                     (false, 0) => Some(say!(text, ChartLostUnreadable, n)),
                     _ => None,
                 };

@@ -6,7 +6,7 @@ use highwater_core::kafka::ids::{BrokerId, Millis};
 use highwater_summary::answer::Period;
 use highwater_summary::{LONG_WAIT, NOTICEABLE};
 
-use super::strips::Times;
+use super::periods::{Times, overlap};
 use crate::timeline::{SpanKind, Timeline};
 
 /// A number of records over time. Each value holds until the next, also while there is no leader
@@ -32,14 +32,20 @@ impl Lag {
         inside.map(|(_, value)| *value).chain([self.at(from)])
     }
 
+    /// The ms for which the lag has each value within `periods`. The last one holds until `end`.
+    pub(super) fn totals(&self, periods: &[Times], end: Millis) -> BTreeMap<u64, u64> {
+        let mut totals = BTreeMap::new();
+        for (from, to, value) in self.steps(end) {
+            let overlaps = periods.iter().map(|times| overlap(*times, (from, to)).0);
+            *totals.entry(value).or_default() += overlaps.sum::<u64>();
+        }
+        totals
+    }
+
     /// The highest value that the lag has or exceeds for more than `least` in all, within `periods`.
     pub(super) fn peak(&self, periods: &[Times], least: Millis) -> u64 {
-        let mut totals = BTreeMap::<u64, u64>::new();
-        for &(start, end) in periods {
-            for (from, to, value) in self.steps(end) {
-                *totals.entry(value).or_default() += to.min(end).since(from.max(start)).0;
-            }
-        }
+        let end = periods.last().map_or(Millis(0), |(_, end)| *end);
+        let totals = self.totals(periods, end);
 
         let mut total = 0;
         let peak = totals.into_iter().rfind(|(_, time)| {
@@ -50,7 +56,7 @@ impl Lag {
     }
 
     /// Each value with its period. The last one holds until `end`.
-    pub(super) fn steps(&self, end: Millis) -> impl Iterator<Item = (Millis, Millis, u64)> {
+    fn steps(&self, end: Millis) -> impl Iterator<Item = (Millis, Millis, u64)> {
         let changes = self.0.iter().enumerate();
         changes.map(move |(index, &(from, value))| (from, self.end_of(index, end), value))
     }

@@ -1,17 +1,15 @@
-//! Lanes: the form of Charts under a lesson's cluster. Its bars grow with playback, and it has only
-//! the chosen incidents.
+//! Lanes: the form of Charts under a lesson's cluster. Its bars grow with playback, and it has the
+//! chosen incidents instead of the brokers' ribbons.
 
 use highwater_core::kafka::ids::Millis;
-use highwater_i18n::{Text, say};
+use highwater_i18n::Text;
 use serde::{Deserialize, Serialize};
 
-use super::chart::Chart;
-use super::counts::Passages;
 use super::incidents::{IncidentKind, incident_bars};
-use super::strips::{Strip, strips};
-use super::{Charts, Form, RunCharts, Scope, Words, time_axis};
+use super::passages::Passages;
+use super::{Charts, Form, Scope, Tracks, time_axis};
 use crate::part::Parts;
-use crate::view::{Panel, Source, all_brokers};
+use crate::view::{Panel, Source};
 
 /// The timelines, incidents and time range that a lesson step draws.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -30,66 +28,39 @@ impl Lanes {
         let now = now.min(to);
         let is_growing = now < to;
         let form = Form::Lanes { now, is_growing };
+        let is_chosen = |kind| self.incidents.contains(&kind);
         let scope = Scope {
             form,
             range,
             shown: range,
             is_whole_run: false,
+            has_outages: is_chosen(IncidentKind::Outages),
         };
 
-        let is_chosen = |kind| self.incidents.contains(&kind);
-        let lane = |panel, source: &Source<'_>, passages: &Passages, strips: &[Strip]| {
-            let mut chart = Chart::new(panel, source, passages, strips, scope, text);
-            if !is_chosen(IncidentKind::Outages) {
-                chart.bands.clear();
-                chart.shaded.clear();
-            }
-            if !chart.rows.is_empty() {
-                let bars = chart.rows.iter().chain(&chart.bands);
-                let labels: Vec<_> = bars.map(|bar| bar.label.as_str()).collect();
-                chart.summary = say!(text, TimelineDetail, a = chart.title, b = labels.join(", "));
-            }
-            chart
-        };
-        let brokers = all_brokers(sources.iter().map(|source| source.timeline));
-        let side = |source: &Source<'_>| {
-            let incidents = incident_bars(source, form, (from, now), &is_chosen, text);
-            let passages = Passages::of(source);
-            let strips = strips(source, &brokers, range, text);
-            RunCharts {
-                name: source.name.clone(),
-                end: form.now(source),
-                history: incidents.iter().map(|bar| bar.label.clone()).collect(),
-                incidents,
-                charts: Panel::ALL
-                    .into_iter()
-                    .filter(|panel| self.panels.has(*panel))
-                    .map(|panel| lane(panel, source, &passages, &strips))
-                    .collect(),
-                strips,
-                ..RunCharts::default()
-            }
-        };
-
-        Charts {
-            range,
-            form,
-            has_scale: true,
-            is_cropped: false,
-            held_axes: None,
-            is_in_lab: false,
-            fold: None,
-            words: Words::new(text),
-            sides: sources.iter().map(side).collect(),
+        let passages: Vec<Passages> = sources.iter().map(Passages::of).collect();
+        let mut charts = Charts::of_scope(sources, &passages, self.panels, scope, text);
+        for (run, source) in charts.runs.iter_mut().zip(sources) {
+            run.incidents = incident_bars(source, form, (from, now), &is_chosen, text);
+            run.history = run.incidents.iter().map(|bar| bar.label.clone()).collect();
         }
+        charts
+    }
+}
+
+impl Tracks {
+    /// The labels of a lane's bars and outages, for screen readers.
+    pub(super) fn describe_bars(&self, panel: Panel) -> Vec<&str> {
+        let outages = self.client(panel).into_iter().flat_map(|it| &it.outages);
+        let bars = self.rows(panel).iter().chain(outages);
+        bars.map(|bar| bar.label.as_str()).collect()
     }
 }
 
 impl Charts {
     /// Takes the height and the scales of `finished`, so that nothing moves while the bars grow.
     pub fn with_layout_of(mut self, finished: &Charts) -> Charts {
-        // All sides share one layout, so the finished charts count as further sides.
-        self.sides.extend(finished.sides.iter().cloned());
+        // All runs share one layout, so the finished charts count as further runs.
+        self.runs.extend(finished.runs.iter().cloned());
         self
     }
 
@@ -106,9 +77,9 @@ impl Charts {
             return Vec::new();
         }
 
-        let bars = self.sides.iter().flat_map(|side| {
-            let rows = side.charts.iter().flat_map(|chart| &chart.rows);
-            side.incidents.iter().chain(rows)
+        let bars = self.runs.iter().flat_map(|run| {
+            let rows = self.panels.iter().flat_map(|panel| run.rows(*panel));
+            run.incidents.iter().chain(rows)
         });
         bars.flat_map(|bar| &bar.intervals)
             .flat_map(|&(from, to)| [from, to])

@@ -1,50 +1,58 @@
-//! The outages of writes and reads, which shade the producer's and the consumer's chart.
+//! The outages of writes and reads, which are the clients' bands in a run without traffic.
 
-use highwater_core::kafka::ids::Millis;
 use highwater_i18n::{Text, say};
-use highwater_summary::ServiceOutage;
+use highwater_summary::answer::Period;
+use highwater_summary::{Service, ServiceOutage};
 
-use super::Form;
+use super::Scope;
 use super::incidents::{LabelledBar, Occurrence, WARNING_CLASS};
 use crate::steps::labels::duration;
-use crate::view::{Panel, Source};
+use crate::view::Source;
 
-/// Returns the run's outages between `from` and `to` that belong to `panel`, labelled as in Story.
-/// `is_wanted` selects them by their interval.
+/// The outages of `service` that `scope` shows.
+fn shown<'a>(source: &Source<'a>, service: Service, scope: Scope) -> Vec<&'a ServiceOutage> {
+    let timeline = source.timeline;
+    let (from, to) = scope.range;
+    let outages = match service {
+        Service::Writes => &timeline.outages.writes,
+        Service::Reads => &timeline.outages.reads,
+    };
+
+    // While a question hides the rest of the run, an unfinished outage could reveal the answer.
+    let shows_unfinished = timeline.end == source.run.end || scope.form.is_live();
+    let is_shown = |outage: &&ServiceOutage| {
+        let Period { start, end } = outage.period;
+        let is_in_range = start.min(source.run.end) <= to && end.is_none_or(|end| from < end);
+        let has_ended = end.is_some_and(|end| end <= timeline.end);
+        scope.has_outages && is_in_range && (has_ended || shows_unfinished)
+    };
+    outages.iter().filter(is_shown).collect()
+}
+
+pub(super) fn periods(source: &Source<'_>, service: Service, scope: Scope) -> Vec<Period> {
+    let outages = shown(source, service, scope).into_iter();
+    outages.map(|outage| outage.period).collect()
+}
+
+/// Returns the outages of `service`, labelled as in Story.
 pub(super) fn outage_bars(
     source: &Source<'_>,
-    panel: Panel,
-    (from, to): (Millis, Millis),
-    form: Form,
-    is_wanted: &dyn Fn((Millis, Millis)) -> bool,
+    service: Service,
+    scope: Scope,
     text: &Text,
 ) -> Vec<LabelledBar> {
-    let timeline = source.timeline;
-    let (name, outages) = match panel {
-        Panel::Acks => (say!(text, StoryWrites), &timeline.outages.writes),
-        Panel::Visibility => (say!(text, StoryReadsName), &timeline.outages.reads),
-        Panel::Lag => return Vec::new(),
+    let name = match service {
+        Service::Writes => say!(text, StoryWrites),
+        Service::Reads => say!(text, StoryReadsName),
     };
+    let outages = shown(source, service, scope);
 
-    // An outage can begin after the run's end, when a broker receives the last metadata.
-    let start = |outage: &ServiceOutage| outage.period.start.min(source.run.end);
-    // While a question hides the rest of the run, an unfinished outage could reveal the answer.
-    let is_shown = |outage: &&ServiceOutage| {
-        let end = outage.period.end.unwrap_or(Millis(u64::MAX));
-        let is_in_range = start(outage) <= to && from < end;
-        let shows_whole_run = timeline.end == source.run.end;
-        is_in_range && (end <= timeline.end || shows_whole_run || form.is_live())
-    };
-    let open_end = if form.is_live() { timeline.end } else { to };
-    let interval = |outage: &ServiceOutage| (start(outage), outage.period.end.unwrap_or(open_end));
-    let shown = outages.iter().filter(is_shown);
-    let outages: Vec<&ServiceOutage> = shown.filter(|it| is_wanted(interval(it))).collect();
-
+    let now = scope.form.now(source);
     let occurrences: Vec<Occurrence> = outages
         .iter()
-        .map(|outage| Occurrence {
-            interval: interval(outage),
-            duration: outage.period.duration(),
+        .map(|ServiceOutage { period, .. }| Occurrence {
+            interval: (period.start.min(now), period.end.unwrap_or(now)),
+            duration: period.duration(),
         })
         .collect();
     let label = |index: usize| {

@@ -1,37 +1,65 @@
-//! The labelled bars that a chart shows instead of counts when its time range has few sends.
+//! The labelled bars that a track has instead of dots or a plot when its time range has few sends.
 
 use std::ops::Range;
 
 use highwater_core::kafka::ids::{Millis, Offset};
 use highwater_i18n::{Text, say};
+use highwater_summary::Service;
 
-use super::counts::Passage;
 use super::incidents::{LabelledBar, Occurrence, WARNING_CLASS};
+use super::passages::{Passage, initial_waits};
 use super::waits::Wait;
-use super::{Form, initial};
+use super::{Form, Scope};
 use crate::steps::labels::{duration, hw_lag_label, of_broker};
 use crate::timeline::SendLatency;
-use crate::view::{Panel, Source};
+use crate::view::Source;
 
-/// Returns a bar as long as the send's `wait` in `panel`, labelled like "m1: 5 ms".
-pub(super) fn send_row(
+/// Returns a client's bars, or none if there are too many sends. A waiting range of a `start`
+/// section's records counts as a send.
+pub(super) fn client_rows(
+    service: Service,
+    source: &Source<'_>,
+    Scope { form, range, .. }: Scope,
+    text: &Text,
+) -> Vec<LabelledBar> {
+    let all = source.timeline.sends.iter();
+    let sends = all.filter(|send| (range.0..=range.1).contains(&send.at));
+    let mut rows = if range.0 == Millis(0) {
+        initial_rows(source, form, text)
+    } else {
+        Vec::new()
+    };
+    if !form.allows_bars(rows.len() + sends.clone().count()) {
+        return Vec::new();
+    }
+
+    if service == Service::Writes {
+        rows.clear();
+    }
+    rows.extend(sends.map(|send| send_row(send, source, service, form, text)));
+    or_placeholder(rows, say!(text, ChartNoSends), form, text)
+}
+
+/// Returns a bar as long as the send's wait, labelled like "m1: 5 ms".
+fn send_row(
     send: &SendLatency,
-    wait: &Wait,
-    panel: Panel,
+    source: &Source<'_>,
+    service: Service,
     form: Form,
     text: &Text,
 ) -> LabelledBar {
+    let wait = Wait::of(send, service, source, form);
     let records = text.record_range(send.records.first, send.records.count);
     let label = say!(
         text,
         TimelineDetail,
         a = records,
-        b = wait.label(panel, form, text)
+        b = wait.label(service, form, text)
     );
-    let (label, class) = match (wait.failure, panel) {
+    let (label, class) = match (wait.failure, service) {
         _ if send.loss.is_some() => (say!(text, ChartThenLost, value = label), "chart-loss"),
         (Some(_), _) => (label, WARNING_CLASS),
-        (None, Panel::Acks) => (label, "chart-acked"),
+        (None, Service::Writes) => (label, "chart-acked"),
         (None, _) => (label, "chart-readable"),
     };
 
@@ -44,7 +72,7 @@ pub(super) fn send_row(
 
 /// Returns a bar for each range of a `start` section's records that the consumer waits for, labelled
 /// like "offsets 4–5: 45 s".
-pub(super) fn initial_rows(source: &Source<'_>, form: Form, text: &Text) -> Vec<LabelledBar> {
+fn initial_rows(source: &Source<'_>, form: Form, text: &Text) -> Vec<LabelledBar> {
     let row = |(offsets, passage): (Range<Offset>, Passage)| {
         let end = passage.left.unwrap_or(form.now(source));
         let wait = Wait {
@@ -53,7 +81,7 @@ pub(super) fn initial_rows(source: &Source<'_>, form: Form, text: &Text) -> Vec<
         };
         let (a, b) = (
             say!(text, TimelineOffsets, offsets),
-            wait.label(Panel::Visibility, form, text),
+            wait.label(Service::Reads, form, text),
         );
         let class = wait.failure.map_or("chart-readable", |_| WARNING_CLASS);
         LabelledBar {
@@ -61,14 +89,13 @@ pub(super) fn initial_rows(source: &Source<'_>, form: Form, text: &Text) -> Vec<
             ..LabelledBar::single(say!(text, TimelineDetail, a, b), class, (Millis(0), end))
         }
     };
-    initial::waits(source).map(row).collect()
+    initial_waits(source).map(row).collect()
 }
 
 /// Returns the bars of each follower's HW lags. A follower that never lagged gets no bar.
 pub(super) fn lag_rows(
     source: &Source<'_>,
-    (from, to): (Millis, Millis),
-    form: Form,
+    Scope { form, range, .. }: Scope,
     text: &Text,
 ) -> Vec<LabelledBar> {
     let timeline = source.timeline;
@@ -79,7 +106,7 @@ pub(super) fn lag_rows(
         let lags: Vec<Occurrence> = timeline
             .hw_lags(broker)
             .iter()
-            .filter(|lag| lag.overlaps(from, to))
+            .filter(|lag| lag.overlaps(range.0, range.1))
             .map(|lag| Occurrence {
                 interval: (lag.start, lag.end.unwrap_or(now)),
                 duration: timeline.hw_lateness(lag),
@@ -88,7 +115,7 @@ pub(super) fn lag_rows(
         let label = |index: usize| of_broker(text, broker, &lag_label(lags[index], form, text));
         rows.extend(LabelledBar::merged(text, &lags, "chart-quiet", &label));
     }
-    rows
+    or_placeholder(rows, say!(text, ChartNoLag), form, text)
 }
 
 fn lag_label(lag: Occurrence, form: Form, text: &Text) -> String {
@@ -100,18 +127,26 @@ fn lag_label(lag: Occurrence, form: Form, text: &Text) -> String {
     }
 }
 
-/// Returns a label without a bar, such as "no record sent", for a chart that has no data.
-pub(super) fn placeholder_row(panel: Panel, form: Form, text: &Text) -> LabelledBar {
-    LabelledBar {
-        label: match panel {
-            // The cluster above the lanes may hold records from before their range.
-            _ if form.is_lanes() => say!(text, ChartNothingYet),
-            Panel::Lag => say!(text, ChartNoLag),
-            Panel::Acks | Panel::Visibility => say!(text, ChartNoSends),
+/// Gives a track without bars a `label` that says so.
+fn or_placeholder(
+    rows: Vec<LabelledBar>,
+    label: String,
+    form: Form,
+    text: &Text,
+) -> Vec<LabelledBar> {
+    if !rows.is_empty() {
+        return rows;
+    }
+    vec![LabelledBar {
+        // The cluster above a lesson's lanes may hold records from before their range.
+        label: if form.is_lanes() {
+            say!(text, ChartNothingYet)
+        } else {
+            label
         },
         class: "",
         intervals: Vec::new(),
         labelled: 0,
         is_open: false,
-    }
+    }]
 }

@@ -1,4 +1,4 @@
-//! The script's steps after the present, which live play marks on the strips so that none fires
+//! The script's steps after the present, which live play marks on the ribbons so that none fires
 //! unannounced after a rewind. A mark names the step, and never what comes of it.
 
 use highwater_core::kafka::ids::{BrokerId, Millis};
@@ -12,8 +12,8 @@ use crate::view::Source;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct UpcomingStep {
     pub at: Millis,
-    /// The index of the strip of the step's broker, or else of the HW's.
-    pub strip: usize,
+    /// The broker whose ribbon has the step, or `None` for the HW's.
+    pub broker: Option<BrokerId>,
     pub label: String,
 }
 
@@ -25,19 +25,15 @@ impl Charts {
             return self;
         };
 
-        for (side, source) in self.sides.iter_mut().zip(sources) {
+        for (run, source) in self.runs.iter_mut().zip(sources) {
             let steps = source.run.scenario.steps.iter().zip(&source.run.steps);
             let upcoming = steps.filter_map(|(step, record)| {
                 let at = record.began.filter(|at| now < *at)?;
                 let (broker, label) = describe(&step.action, text)?;
-                let strip = side.strips.iter().position(|it| it.broker == broker);
-                Some(UpcomingStep {
-                    at,
-                    strip: strip.unwrap_or(0),
-                    label,
-                })
+                let broker = broker.filter(|id| source.timeline.brokers.contains(id));
+                Some(UpcomingStep { at, broker, label })
             });
-            side.upcoming = upcoming.collect();
+            run.upcoming = upcoming.collect();
         }
         self
     }

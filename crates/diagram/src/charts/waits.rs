@@ -2,11 +2,12 @@
 
 use highwater_core::kafka::ids::Millis;
 use highwater_i18n::{Text, say};
+use highwater_summary::Service;
 
 use super::Form;
 use crate::steps::labels::duration;
 use crate::timeline::{NoLatency, SendLatency};
-use crate::view::{Panel, Source};
+use crate::view::Source;
 
 /// Returns a short label that says why a latency could not be measured.
 pub(super) fn missing_latency_label(text: &Text, why: NoLatency) -> String {
@@ -20,7 +21,7 @@ pub(super) fn missing_latency_label(text: &Text, why: NoLatency) -> String {
     }
 }
 
-/// One send's wait in the producer's or the consumer's chart.
+/// One send's wait in the producer's or the consumer's track.
 pub(super) struct Wait {
     /// `None` if nobody waited: no ack was requested, or the record reached no log.
     pub length: Option<Millis>,
@@ -29,8 +30,8 @@ pub(super) struct Wait {
 }
 
 impl Wait {
-    pub fn of(send: &SendLatency, panel: Panel, source: &Source<'_>, form: Form) -> Wait {
-        let is_ack = panel == Panel::Acks;
+    pub fn of(send: &SendLatency, service: Service, source: &Source<'_>, form: Form) -> Wait {
+        let is_ack = service == Service::Writes;
         let latency = if is_ack { send.ack } else { send.readable };
         let why = match latency {
             Ok(length) => {
@@ -59,14 +60,14 @@ impl Wait {
     }
 
     /// The length and the ending, such as "5 ms" or "rejected after 9 s".
-    pub fn label(&self, panel: Panel, form: Form, text: &Text) -> String {
+    pub fn label(&self, service: Service, form: Form, text: &Text) -> String {
         let length = self.length.map(duration);
         let Some(why) = self.failure else {
             return length.unwrap_or_default();
         };
 
         let ending = match why {
-            NoLatency::Pending if panel != Panel::Acks => say!(text, ChartNotReadable),
+            NoLatency::Pending if service == Service::Reads => say!(text, ChartNotReadable),
             _ => missing_latency_label(text, why),
         };
         match (why, length) {

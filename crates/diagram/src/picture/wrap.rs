@@ -25,18 +25,37 @@ impl Font {
         hundredths.saturating_mul(self.size).div_ceil(100)
     }
 
-    /// The width of `text` in a usual font, such as Arial. Full-width characters are the same in all.
+    /// The width of `text` in a usual font, such as Arial.
     pub fn usual_width(self, text: &str) -> u32 {
-        let widths = text.chars().map(|c| {
-            let share = if c < '\u{1100}' { 85 } else { 100 };
-            glyph_widths(c)[usize::from(self.bold)] * share
+        let ascii = &ARIAL_WIDTHS[usize::from(self.bold)];
+        let widths = text.chars().map(|c| match c {
+            ' '..='~' => u32::from(ascii[c as usize - ' ' as usize]),
+            '\u{a0}' | '·' => 28,
+            '가'..='힣' => 94,
+            ..'\u{1100}' | '–' => 58,
+            _ => 100,
         });
-        widths
-            .sum::<u32>()
-            .saturating_mul(self.size)
-            .div_ceil(10_000)
+        widths.sum::<u32>().saturating_mul(self.size).div_ceil(100)
     }
 }
+
+/// The regular and the bold widths of the printable ASCII characters, in hundredths of an em.
+const ARIAL_WIDTHS: [[u8; 95]; 2] = [
+    [
+        28, 28, 35, 56, 56, 89, 67, 19, 33, 33, 39, 58, 28, 33, 28, 28, 56, 56, 56, 56, 56, 56, 56,
+        56, 56, 56, 28, 28, 58, 58, 58, 56, 102, 67, 67, 72, 72, 67, 61, 78, 72, 28, 50, 67, 56,
+        83, 72, 78, 67, 78, 72, 67, 61, 72, 67, 94, 67, 67, 61, 28, 28, 28, 47, 56, 33, 56, 56, 50,
+        56, 56, 28, 56, 56, 22, 22, 50, 22, 83, 56, 56, 56, 56, 33, 50, 28, 56, 50, 72, 50, 50, 50,
+        33, 26, 33, 58,
+    ],
+    [
+        28, 33, 47, 56, 56, 89, 72, 24, 33, 33, 39, 58, 28, 33, 28, 28, 56, 56, 56, 56, 56, 56, 56,
+        56, 56, 56, 33, 33, 58, 58, 58, 61, 98, 72, 72, 72, 72, 67, 61, 78, 72, 28, 56, 72, 61, 83,
+        72, 78, 67, 78, 72, 67, 61, 72, 67, 94, 67, 67, 61, 33, 28, 33, 58, 56, 33, 56, 61, 56, 61,
+        56, 33, 61, 61, 28, 28, 56, 28, 89, 61, 61, 61, 61, 39, 56, 33, 61, 56, 78, 56, 56, 50, 39,
+        28, 39, 58,
+    ],
+];
 
 /// The regular and the bold width of a character, in hundredths of an em.
 fn glyph_widths(c: char) -> [u32; 2] {

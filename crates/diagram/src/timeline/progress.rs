@@ -7,7 +7,7 @@ use highwater_core::sim::impact::Blocker;
 use highwater_summary::answer::Period;
 use highwater_summary::losses::UnnamedLoss;
 
-use super::{SendLatency, VisibleRun};
+use super::{Mark, MarkKind, SendLatency, Timeline, VisibleRun};
 
 /// The lists of times are in ascending order, except for `problems`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -24,10 +24,13 @@ pub(crate) struct Progress {
     pub problems: Vec<(Millis, RecordProblem, u64)>,
     /// See [`Answer::read_pause`](highwater_summary::Answer::read_pause).
     pub read_pause: Option<Period>,
-    pub pace: Pace,
+    /// When a broker truncated records that were lost by then, and how many.
+    pub lost_copies: Vec<(Millis, BrokerId, u64)>,
+    /// The median time between two sends.
+    pub interval: Millis,
 }
 
-/// A problem with records that a count does not show. The worst is first.
+/// A problem with records that a dot does not show. The worst is first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RecordProblem {
     /// Records of the script's `start` section were lost.
@@ -39,43 +42,18 @@ pub enum RecordProblem {
     Aborted,
 }
 
-/// The median time between two sends, and the median number of records in one.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Pace {
-    pub interval: Millis,
-    pub records: u64,
-}
-
-impl Pace {
-    fn of(sends: &[SendLatency]) -> Pace {
-        let bursts: Vec<_> = sends.chunk_by(|a, b| a.at == b.at).collect();
-        let intervals = bursts.windows(2).map(|it| it[1][0].at.since(it[0][0].at).0);
-        let sizes = bursts
-            .iter()
-            .map(|burst| burst.iter().map(|send| send.records.count).sum());
-        Pace {
-            interval: Millis(median(intervals.collect())),
-            records: median(sizes.collect()),
-        }
-    }
-}
-
-fn median(mut values: Vec<u64>) -> u64 {
-    values.sort_unstable();
-    values.get(values.len() / 2).copied().unwrap_or(0)
-}
-
 impl Progress {
     pub(super) fn new(
         visible_run: &VisibleRun<'_>,
-        sends: &[SendLatency],
+        timeline: &Timeline,
         read_pause: Option<Period>,
     ) -> Progress {
         let mut progress = Progress {
             shortages: shortages(visible_run),
-            problems: problems(visible_run, sends),
+            problems: problems(visible_run, &timeline.sends),
             read_pause,
-            pace: Pace::of(sends),
+            lost_copies: lost_copies(visible_run, &timeline.marks),
+            interval: median_interval(&timeline.sends),
             ..Progress::default()
         };
         progress.read_events(visible_run);
@@ -136,6 +114,7 @@ impl Progress {
         cut.producer_targets.retain(|(at, _)| past(*at));
         cut.shortages.retain(|(at, ..)| past(*at));
         cut.problems.retain(|(at, ..)| past(*at));
+        cut.lost_copies.retain(|(at, ..)| past(*at));
         cut.read_pause = cut.read_pause.filter(|pause| pause.end.is_some_and(&past));
 
         cut.terms.retain(|(_, term)| past(term.start));
@@ -144,6 +123,31 @@ impl Progress {
         }
         cut
     }
+}
+
+fn median_interval(sends: &[SendLatency]) -> Millis {
+    let gaps = sends.array_windows().map(|[a, b]| b.at.since(a.at));
+    let mut gaps: Vec<Millis> = gaps.filter(|gap| *gap > Millis(0)).collect();
+    gaps.sort_unstable();
+    gaps.get(gaps.len() / 2).copied().unwrap_or_default()
+}
+
+fn lost_copies(visible_run: &VisibleRun<'_>, marks: &[Mark]) -> Vec<(Millis, BrokerId, u64)> {
+    let drops = marks
+        .iter()
+        .filter(|mark| matches!(mark.kind, MarkKind::Dropped(_)));
+    let count_lost = |mark: &Mark| {
+        let event = visible_run.event(mark.event?)?;
+        let EventKind::Truncated { broker, .. } = event.kind else {
+            return None;
+        };
+        let records = mark.records?;
+        let losses =
+            (records.first..records.end()).filter_map(|it| visible_run.losses.event_of(it));
+        let lost = losses.filter(|loss| *loss <= event.id).count() as u64;
+        (lost > 0).then_some((event.at, broker, lost))
+    };
+    drops.filter_map(count_lost).collect()
 }
 
 fn shortages(visible_run: &VisibleRun<'_>) -> Vec<(Millis, usize, u32)> {

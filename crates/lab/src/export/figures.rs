@@ -1,7 +1,7 @@
 //! Draws the main content of an exported picture: the run's outcome or question, the cluster view
 //! and the diagram.
 
-use highwater_diagram::charts::ChartDrawing;
+use highwater_diagram::charts::Frame;
 use highwater_diagram::cluster;
 use highwater_diagram::part::{FigurePart, Parts};
 use highwater_diagram::picture::{self, Figure, Highlight, TextStyle};
@@ -233,17 +233,14 @@ impl<'a> Sections<'a> {
 
     fn charts(&mut self, panels: Parts) -> Figure {
         let charts = views::charts(self.text, self.session, panels);
-        self.descriptions.push(charts.describe(Side::A));
+        self.descriptions.push(charts.describe(None, self.text));
 
-        let drawings = Side::of_runs(self.session.runs().count()).map(|side| {
-            let ChartDrawing { markup, height, .. } = charts.svg(side, self.run_width);
-            Figure {
-                markup,
-                width: self.run_width,
-                height,
-            }
-        });
-        self.arrange_runs(drawings.collect())
+        let drawing = charts.svg(Frame::of_width(self.width));
+        Figure {
+            markup: drawing.markup(),
+            width: self.width,
+            height: drawing.height,
+        }
     }
 
     /// Lays out one drawing for each run, below the run's name.

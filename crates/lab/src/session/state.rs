@@ -295,6 +295,11 @@ impl Session {
         self.selected
     }
 
+    /// The selected record, unless it is only the default.
+    pub fn chosen_record(&self) -> Option<u64> {
+        self.selected.filter(|_| self.is_selection_chosen)
+    }
+
     /// The start times of the idle periods that the user has expanded.
     pub fn unfolded(&self) -> &Set<Millis> {
         &self.unfolded

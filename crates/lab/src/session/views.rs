@@ -120,7 +120,8 @@ pub fn charts_from_timelines(
     timelines: &[Arc<Timeline>],
     options: &TimelineOptions,
 ) -> Charts {
-    Charts::new(&sources(text, session, timelines), options, text)
+    let charts = Charts::new(&sources(text, session, timelines), options, text);
+    charts.in_zone_order(session.result().script.placement())
 }
 
 /// Cuts the result of [`timelines`] at `present`, for [`live_charts`].
@@ -144,18 +145,14 @@ pub fn live_charts(
 ) -> Charts {
     let sources = sources(text, session, timelines);
     let end = session.time_axis_end().unwrap_or(session.live_end());
-    Charts::live(&sources, options, end, text).with_upcoming_steps(&sources, text)
+    Charts::live(&sources, options, end, text)
+        .with_upcoming_steps(&sources, text)
+        .in_zone_order(session.result().script.placement())
 }
 
-/// Adapts `charts`, which were built from `timelines`, to the lab's panel.
-pub fn lab_charts(
-    text: &Text,
-    session: &Session,
-    timelines: &[Arc<Timeline>],
-    charts: Charts,
-) -> Charts {
-    let scenes = session.runs().flat_map(|result| result.scenes.all());
-    charts.in_lab(&sources(text, session, timelines), scenes, text)
+/// Folds a long gap between the scenes of the session's runs.
+pub fn with_fold(text: &Text, session: &Session, charts: Charts) -> Charts {
+    charts.with_fold(session.runs().flat_map(|result| result.scenes.all()), text)
 }
 
 /// Adapts `parts` to the space in a figure's cluster view. An A/B comparison, for example, has no

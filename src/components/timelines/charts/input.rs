@@ -1,11 +1,10 @@
-//! Handles the pointer and the keyboard on one run's charts, which act as a playhead slider.
+//! Handles the pointer and the keyboard on the charts, which act as a playhead slider.
 
 use std::sync::Arc;
 
 use highwater_core::kafka::ids::Millis;
-use highwater_diagram::charts::{self, ChartDrawing, Charts};
+use highwater_diagram::charts::{self, ChartDrawing, Charts, Frame, Track, TrackArea};
 use highwater_diagram::side::Side;
-use highwater_diagram::view::Panel;
 use highwater_i18n::Text;
 use highwater_lab::session::{Command, Session};
 use leptos::ev::{KeyboardEvent, MouseEvent, PointerEvent};
@@ -14,7 +13,7 @@ use leptos::prelude::*;
 use web_sys::HtmlDivElement;
 
 use crate::components::timelines::RunTimelines;
-use crate::store::Lab;
+use crate::store::{Lab, use_lab};
 
 /// The value of `MouseEvent::buttons` while only the primary button is pressed.
 const PRIMARY_BUTTON: u16 = 1;
@@ -25,25 +24,45 @@ const LIVE_STEP: Millis = Millis(500);
 #[derive(Clone, Copy, PartialEq)]
 pub struct Pointer {
     pub at: Millis,
-    /// The chart whose values are wanted, or `None` for all.
-    pub panel: Option<Panel>,
+    pub side: Side,
+    pub track: Track,
 }
 
-/// The state of one run's charts that their event handlers share.
+/// The state of a drawing that its event handlers share.
 #[derive(Clone, Copy)]
 pub struct ChartInput {
     pub lab: Lab,
-    pub side: Side,
     pub charts: Memo<Arc<Charts>>,
     pub timelines: RunTimelines,
+    pub frame: Memo<Frame>,
     pub drawing: Memo<ChartDrawing>,
     pub plot: NodeRef<Div>,
+    /// Shared, so that the lanes of both runs mark it.
     pub pointer: RwSignal<Option<Pointer>>,
     /// Whether the charts are a plain picture, which ignores the pointer.
     pub is_still: Signal<bool>,
 }
 
 impl ChartInput {
+    pub fn new(
+        charts: Memo<Arc<Charts>>,
+        timelines: RunTimelines,
+        frame: Memo<Frame>,
+        pointer: RwSignal<Option<Pointer>>,
+        is_still: Signal<bool>,
+    ) -> ChartInput {
+        ChartInput {
+            lab: use_lab(),
+            charts,
+            timelines,
+            frame,
+            drawing: Memo::new(move |_| charts.get().svg(frame.get())),
+            plot: NodeRef::new(),
+            pointer,
+            is_still,
+        }
+    }
+
     /// Lets a drag go on outside the charts, so that it can reach their ends.
     pub fn capture_pointer(self, event: &PointerEvent) {
         if let Some(plot) = self.interactive_plot() {
@@ -63,9 +82,7 @@ impl ChartInput {
     }
 
     pub fn handle_click(self, event: &MouseEvent) {
-        // The click that ends a drag can be on another chart.
-        let pointer = self.pointer.get_untracked();
-        if let Some(Pointer { at, .. }) = pointer.or_else(|| self.under_pointer(event)) {
+        if let Some(Pointer { at, .. }) = self.under_pointer(event) {
             self.seek(at);
         }
     }
@@ -85,8 +102,7 @@ impl ChartInput {
         }
         let fold = self.charts.read().fold();
         let stops = timelines
-            .get(self.side.index())
-            .into_iter()
+            .iter()
             .flat_map(|timeline| &timeline.sends)
             .map(|send| send.at)
             .chain(self.charts.read().bar_edges())
@@ -114,20 +130,30 @@ impl ChartInput {
         self.highlight_send_at(pointer.map(|it| it.at));
     }
 
-    /// The time of a place, and the exact values there. Reactive.
-    pub fn values_at(self, Pointer { at, panel }: Pointer, text: &Text) -> String {
+    /// The time of the pointer or else the playhead, and the exact values there. Reactive.
+    pub fn values(self, text: &Text) -> String {
         let (charts, timelines) = (self.charts.get(), self.timelines.get());
+        let pointer = self.pointer.get();
+        let at = pointer.map_or_else(|| self.lab.playhead.get().at, |it| it.at);
         let at = charts.present().map_or(at, |now| at.min(now));
-        let timeline = timelines.get(self.side.index());
-        let values = timeline.map(|it| charts.values_at(self.side, it, at, panel, text));
-        format!("{} · {}", charts.time_label(at), values.unwrap_or_default())
+        let only = self.frame.get().side.or(pointer.map(|it| it.side));
+
+        let mut parts = vec![charts.time_label(at)];
+        for (side, timeline) in Side::enumerate(timelines.iter()) {
+            if only.is_none_or(|only| only == side) {
+                parts.extend((timelines.len() > 1).then(|| side.letter().to_owned()));
+                parts.push(charts.values_at(side, timeline, at, pointer.map(|it| it.track), text));
+            }
+        }
+        parts.join(" · ")
     }
 
     /// The position on the time axis of the pointer, or else of the highlighted send.
     pub fn marked_fraction(self) -> Memo<Option<f64>> {
+        let chosen = self.lab.select(Session::chosen_record);
         Memo::new(move |_| {
             let pointed = self.pointer.get().map(|pointer| pointer.at);
-            let at = pointed.or_else(|| self.highlighted_send_time())?;
+            let at = pointed.or_else(|| self.highlighted_send_time(chosen))?;
             self.charts
                 .read()
                 .mark_at(at)
@@ -139,7 +165,7 @@ impl ChartInput {
     pub fn highlight_send_at(self, at: Option<Millis>) {
         let record = at.and_then(|at| {
             let timelines = self.timelines.get_untracked();
-            let send = charts::send_at(timelines.get(self.side.index())?, at)?;
+            let send = charts::send_at(timelines.get(self.side().index())?, at)?;
             Some(send.records.first)
         });
         if self.lab.hovered.get_untracked() != record {
@@ -147,13 +173,20 @@ impl ChartInput {
         }
     }
 
-    /// The time at which the hovered record, or else the selected one, was sent. Reactive.
-    fn highlighted_send_time(self) -> Option<Millis> {
-        let record = self.lab.hovered.get().or(self.lab.selected.get())?;
+    /// The time at which the hovered record, or else the `chosen` one, was sent. Reactive.
+    fn highlighted_send_time(self, chosen: Memo<Option<u64>>) -> Option<Millis> {
+        let record = self.lab.hovered.get().or(chosen.get())?;
         let timelines = self.timelines.get();
-        let sends = &timelines.get(self.side.index())?.sends;
+        let sends = &timelines.get(self.side().index())?.sends;
         let send = sends.iter().find(|send| send.records.contains(record))?;
         Some(send.at)
+    }
+
+    /// The run that is pointed at, or else the first that is drawn.
+    fn side(self) -> Side {
+        let pointed = self.pointer.get_untracked().map(|pointer| pointer.side);
+        let only = self.frame.get_untracked().side;
+        only.or(pointed).unwrap_or_default()
     }
 
     fn interactive_plot(self) -> Option<HtmlDivElement> {
@@ -170,17 +203,9 @@ impl ChartInput {
         let x = (f64::from(event.client_x()) - area.left()) * scale;
         let y = (f64::from(event.client_y()) - area.top()) * scale;
 
-        // A drag stays on its chart. Otherwise it would jump to the start of the next one.
-        let is_dragging = event.buttons() == PRIMARY_BUTTON;
-        let dragged = self.pointer.get_untracked().filter(|_| is_dragging);
-        let mut plots = drawing.plots.iter();
-        let plot = plots
-            .find(|plot| dragged.is_some_and(|it| it.panel == Some(plot.panel)))
-            .or_else(|| drawing.plot_near(x as i32, y as i32))?;
-        Some(Pointer {
-            at: self.charts.read_untracked().time(plot.fraction(x)),
-            panel: Some(plot.panel),
-        })
+        let TrackArea { track, side, .. } = *drawing.area_near(y as i32)?;
+        let at = self.charts.read_untracked().time(drawing.fraction(x));
+        Some(Pointer { at, side, track })
     }
 
     fn seek(self, at: Millis) {

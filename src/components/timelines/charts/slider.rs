@@ -1,76 +1,76 @@
-//! One run's drawing as a slider that moves the playhead.
+//! A drawing of the charts as a slider that moves the playhead. The lines for the playhead and the
+//! pointer are elements outside the SVG, so moving them does not redraw it.
 
 use highwater_core::kafka::ids::Millis;
+use highwater_diagram::charts::ChartDrawing;
+use highwater_i18n::say;
 use leptos::prelude::*;
 
-use super::input::{ChartInput, Pointer};
-use super::{VerticalLines, accessible_label};
+use super::input::ChartInput;
 use crate::i18n::{use_run_text, use_text};
-use crate::store::Lab;
-
-/// Whether live play runs. Values that change ten times a second can be neither read nor listened
-/// to.
-fn use_is_running(lab: Lab) -> Memo<bool> {
-    Memo::new(move |_| lab.is_playing_live())
-}
-
-/// The line of values at the pointer, or else at the playhead.
-pub fn use_values(input: ChartInput) -> Memo<String> {
-    let text = use_run_text();
-    let is_running = use_is_running(input.lab);
-    Memo::new(move |_| match input.pointer.get() {
-        Some(pointer) => input.values_at(pointer, &text.get()),
-        None if is_running.get() => String::new(),
-        None => {
-            let at = input.lab.playhead.get().at;
-            input.values_at(Pointer { at, panel: None }, &text.get())
-        }
-    })
-}
 
 #[component]
 pub fn ChartSlider(
     input: ChartInput,
-    /// The result of [`use_values`].
-    values: Memo<String>,
     /// Whether the drawing has its element's size. Until then, it has no playhead.
     is_measured: Signal<bool>,
 ) -> impl IntoView {
     let ChartInput {
         lab,
-        side,
         charts,
+        frame,
         drawing,
+        pointer,
         is_still,
         ..
     } = input;
     let text = use_text();
-    let is_running = use_is_running(lab);
+    let run_text = use_run_text();
+
+    // Values that change ten times a second can be neither read nor listened to.
+    let is_running = Memo::new(move |_| lab.is_playing_live());
+    let values = Memo::new(move |_| {
+        let is_wanted = pointer.read().is_some() || !is_running.get();
+        (is_wanted && !is_still.get()).then(|| input.values(&run_text.get()))
+    });
+
     let playhead = move || lab.playhead.get().at;
     let playhead_fraction = Memo::new(move |_| {
         let is_shown = is_measured.get() && !is_still.get();
         charts.read().mark_at(playhead()).filter(|_| is_shown)
     });
 
-    // The handle shows the playhead's time on the bottom axis, whose labels make room for it.
+    // The handle shows the playhead's time on the axis, whose labels make room for it.
     let time = Memo::new(move |_| charts.read().time_label(playhead()));
     let handle = Memo::new(move |_| {
-        drawing
-            .read()
-            .handle_at(playhead_fraction.get()?, &time.read())
+        let drawing = drawing.read();
+        Some(drawing.handle_at(drawing.x_of(playhead_fraction.get()?), &time.read()))
     });
     let handle_style = move || {
         let x = handle.get().unwrap_or_default();
-        let top = drawing.read().bottom_axis();
-        format!("top:{top}px;translate:{}px;width:{}px", x.start, x.len())
+        format!("translate:{}px;width:{}px", x.start, x.len())
     };
+    let axis_y = Memo::new(move |_| format!("--axis:{}px", drawing.read().axis_y()));
     let upper_labels = Memo::new(move |_| drawing.read().upper_labels());
-    let bottom_labels = Memo::new(move |_| {
+    let axis_labels = Memo::new(move |_| {
         let handle = handle.get();
-        drawing.read().bottom_labels_beside(handle.as_ref())
+        drawing.read().axis_labels_beside(handle.as_ref())
     });
 
-    let label = move || accessible_label(text, &charts.get(), side, is_running.get());
+    let label = move || {
+        let side = frame.get().side;
+        let description = if is_running.get() {
+            charts.read().describe_incidents(side, text)
+        } else {
+            charts.read().describe(side, text)
+        };
+        say!(
+            text,
+            TimelineDetail,
+            a = say!(text, TimelineCharts),
+            b = description
+        )
+    };
     let spoken_time = move || {
         let time = move || {
             let (from, to) = charts.read().range;
@@ -87,6 +87,8 @@ pub fn ChartSlider(
     view! {
         <div
             class="tl-plot"
+            class:chart-pointed=move || pointer.read().is_some()
+            style=axis_y
             node_ref=input.plot
             role=move || if is_still.get() { "img" } else { "slider" }
             tabindex=move || (!is_still.get()).then_some("0")
@@ -94,7 +96,7 @@ pub fn ChartSlider(
             aria-valuemin=move || if_slider(charts.read().range.0)
             aria-valuemax=move || if_slider(charts.read().range.1)
             aria-valuenow=move || if_slider(spoken_time())
-            aria-valuetext=move || (!is_still.get() && !is_running.get()).then(|| values.get())
+            aria-valuetext=move || values.get().filter(|_| !is_running.get())
             on:pointerdown=move |event| input.capture_pointer(&event)
             on:pointermove=move |event| input.handle_pointer_move(&event)
             on:pointerleave=move |_| input.point_at(None)
@@ -107,15 +109,38 @@ pub fn ChartSlider(
                 width=move || drawing.read().width
                 viewBox=move || drawing.with(|it| format!("0 0 {} {}", it.width, it.height))
             >
-                <g inner_html=move || drawing.read().shapes() />
+                <g inner_html=move || drawing.read().shapes.clone() />
                 <g inner_html=move || upper_labels.get() />
-                <g inner_html=move || bottom_labels.get() />
+                <g inner_html=move || axis_labels.get() />
             </svg>
-            <VerticalLines class="tl-pointer" fraction=input.marked_fraction() drawing />
-            <VerticalLines class="tl-playhead" fraction=playhead_fraction drawing />
+            <VerticalLine class="tl-pointer" fraction=input.marked_fraction() drawing />
+            <VerticalLine class="tl-playhead" fraction=playhead_fraction drawing />
             <Show when=move || handle.read().is_some()>
                 <span class="tl-handle" aria-hidden="true" style=handle_style>{time}</span>
             </Show>
+            <p class="chart-values" aria-hidden="true">{values}</p>
         </div>
     }
+}
+
+/// A line across all tracks, at `fraction` of the time axis. It breaks at every text.
+#[component]
+fn VerticalLine(
+    class: &'static str,
+    fraction: Memo<Option<f64>>,
+    drawing: Memo<ChartDrawing>,
+) -> impl IntoView {
+    let x = Memo::new(move |_| Some(drawing.read().x_of(fraction.get()?)));
+    let pieces = Memo::new(move |_| x.get().map_or_else(Vec::new, |x| drawing.read().line_at(x)));
+    let elements = move || {
+        let styles = pieces
+            .get()
+            .into_iter()
+            .map(|y| format!("top:{}px;height:{}px", y.start, y.len()));
+        styles
+            .map(|style| view! { <b style=style /> })
+            .collect_view()
+    };
+    let style = move || format!("translate:{}px", x.get().unwrap_or(0));
+    view! { <i class=class style=style>{elements}</i> }
 }

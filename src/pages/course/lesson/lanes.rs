@@ -3,14 +3,17 @@
 
 use std::sync::Arc;
 
-use highwater_diagram::charts::{ChartSize, PlotSize};
+use highwater_diagram::charts::Frame;
 use highwater_diagram::side::Side;
 use highwater_lessons::lanes::StepLanes;
+use leptos::html::Div;
 use leptos::prelude::*;
 
 use crate::browser::IS_IN_BROWSER;
+use crate::browser::observe::use_width;
 use crate::components::timelines::RunTimelines;
-use crate::components::timelines::charts::RunCharts;
+use crate::components::timelines::charts::input::ChartInput;
+use crate::components::timelines::charts::slider::ChartSlider;
 use crate::i18n::use_text;
 use crate::store::{shared_memo, use_lab};
 
@@ -54,13 +57,27 @@ pub fn LanesView(
         })
     });
 
-    let size = Memo::new(|_| ChartSize::from(PlotSize::Compact));
     let pointer = RwSignal::new(None);
     let is_still = Signal::derive(move || !IS_IN_BROWSER || !is_finished.get());
     let count = lab.peek(|session| session.runs().count());
-    let static_width = STATIC_WIDTHS[count - 1];
-    let sides = Side::of_runs(count).map(
-        |side| view! { <RunCharts side charts size timelines pointer is_still static_width /> },
-    );
-    view! { <div class="lesson-lanes card">{sides.collect_view()}</div> }
+    let run_view = |side: Side| {
+        let node = NodeRef::<Div>::new();
+        let width = use_width(node);
+        let frame = Memo::new(move |_| Frame {
+            side: Some(side),
+            ..Frame::of_width(match width.get() {
+                0 => STATIC_WIDTHS[count - 1],
+                measured => measured,
+            })
+        });
+        let input = ChartInput::new(charts, timelines, frame, pointer, is_still);
+        let is_measured = Signal::derive(move || width.get() != 0);
+        view! {
+            <div node_ref=node>
+                {(count > 1).then(|| view! { <b>{side.letter()}</b> })}
+                <ChartSlider input is_measured />
+            </div>
+        }
+    };
+    view! { <div class="lesson-lanes card">{Side::of_runs(count).map(run_view).collect_view()}</div> }
 }

@@ -1,275 +1,361 @@
-//! Arranges the plots: side by side, or stacked on one time axis.
+//! Divides a frame into the gutter, the tracks and the time axis.
+//!
+//! ```text
+//! title           run's name   row's name  |  time axis
+//! Follower HW lag  A: acks=1   Leader's HW [ rising | stuck … ]
+//! ```
+//!
+//! A narrow frame has only the rows' names in its gutter, and a line for the rest above each track.
 
-use std::ops::Range;
-use std::slice;
+use std::ops::{Range, RangeInclusive};
 
-use super::strips::{MIN_STRIP_HEIGHT, STRIP_GAP};
-use super::{ChartWriter, LINE_HEIGHT, MARGIN, TIME_AXIS_HEIGHT, TextKind, length};
-use crate::charts::PlotSize;
-use crate::charts::chart::Chart;
-use crate::charts::strips::Strip;
+use super::text::{LINE_HEIGHT, Style};
+use super::{Frame, Heights};
+use crate::charts::client::Rank;
+use crate::charts::drawing::{Track, TrackArea};
+use crate::charts::{Charts, Ribbon};
+use crate::side::Side;
 use crate::view::Panel;
 
-/// From this width on, the charts of one run stand side by side.
-const SIDE_BY_SIDE_WIDTH: i32 = 640;
-/// The same for a given height in which they cannot be stacked.
-const LOW_SIDE_BY_SIDE_WIDTH: i32 = 480;
-/// The lab's charts are stacked if they are narrower and no lower than this, as its style sheet
-/// makes them in a narrow window.
-const LAB_STACKED_BOX: (i32, i32) = (1_000, 380);
-const COLUMN_GAP: i32 = 8;
-/// The height of a heading of one line, with the room below it.
-const HEADING_HEIGHT: i32 = 20;
-/// Side by side, a subtitle has its own line if the plots keep this height.
-const TALL_PLOT: i32 = 124;
-/// The room between two stacked plots, for the ticks of the upper one.
-const STACK_GAP: i32 = 5;
-/// From this width of a chart on, strips have their full names.
-const FULL_NAMES_WIDTH: i32 = 400;
+const WIDTHS: RangeInclusive<u32> = 140..=10_000;
+/// From this width on, the titles are in the gutter.
+const GUTTER_FROM: i32 = 560;
+/// From this width on, the gutter has room for full names and keys.
+const LONG_NAMES_FROM: i32 = 900;
+/// The width of the gutter's titles and keys, with short names and with long ones.
+const TITLE_WIDTHS: [i32; 2] = [124, 160];
+/// The margin at the ends of the time axis, for its labels and the dots on them.
+const MARGIN: i32 = 8;
+/// The distance between two texts in the gutter.
+pub(super) const SPACE: i32 = 6;
 
-#[derive(Clone, Copy, PartialEq)]
-pub(super) enum Height {
-    /// The height that goes with the drawing's size.
-    Natural,
-    Given(i32),
+/// The height of a heading above a track.
+const HEADING: i32 = 18;
+/// The distance between two ribbons.
+pub(super) const RIBBON_GAP: i32 = 2;
+/// The room above the first row of bars and below the last.
+pub(super) const BAR_PADDING: i32 = 2;
+/// The height of a row of incidents above a lesson's lanes.
+pub(super) const INCIDENT_HEIGHT: i32 = 21;
+/// The height of the time axis with its labels.
+pub(super) const AXIS_HEIGHT: i32 = 22;
+
+/// The heights of the parts.
+#[derive(Clone, Copy)]
+pub(super) struct Sizes {
+    pub ribbon: i32,
+    /// A row of bars, or zero if the tracks have none.
+    pub row: i32,
+    /// A client's track of dots.
+    pub client: i32,
+    /// The plot of the lags, or zero if there is no room for it.
+    pub plot: i32,
+    /// The distance between two tracks.
+    pub gap: i32,
+    /// The line that explains abbreviations, or zero.
+    pub terms: i32,
 }
 
-/// The heights of a client's plot.
-struct PlotHeights {
-    least: i32,
-    natural: i32,
-    most: i32,
+const LEAST: Sizes = Sizes {
+    ribbon: 15,
+    row: 0,
+    client: 22,
+    plot: 30,
+    gap: 4,
+    terms: 0,
+};
+const LEAST_ROW: i32 = 17;
+const NATURAL: Sizes = Sizes {
+    ribbon: 18,
+    row: 21,
+    client: 40,
+    plot: 72,
+    gap: 8,
+    terms: LINE_HEIGHT + 2,
+};
+const LANES: Sizes = Sizes {
+    client: 45,
+    plot: 40,
+    gap: 14,
+    terms: 0,
+    ..NATURAL
+};
+
+/// One of the [`Sizes`].
+type Part = fn(&mut Sizes) -> &mut i32;
+
+/// The parts in the order in which they get spare height, each up to a limit.
+const GROWTH: [(Part, i32); 10] = [
+    (|it| &mut it.row, NATURAL.row),
+    (|it| &mut it.plot, 40),
+    (|it| &mut it.client, NATURAL.client),
+    (|it| &mut it.gap, NATURAL.gap),
+    (|it| &mut it.ribbon, NATURAL.ribbon),
+    (|it| &mut it.plot, *WIDTHS.end() as i32),
+    // Without a plot, the other tracks share the rest.
+    (|it| &mut it.ribbon, 26),
+    (|it| &mut it.row, 30),
+    (|it| &mut it.client, 96),
+    (|it| &mut it.gap, 28),
+];
+/// The line of terms is added before this step of [`GROWTH`], if it fits.
+const TERMS_STEP: usize = 3;
+
+pub(super) struct Layout<'a> {
+    pub charts: &'a Charts,
+    pub sides: Vec<Side>,
+    pub width: i32,
+    /// Whether each track has its heading above it, instead of in the gutter.
+    pub is_narrow: bool,
+    pub has_long_names: bool,
+    /// Whether the runs' names fit beside every track. Otherwise their letters stand there.
+    pub has_run_names: bool,
+    /// The x at which the rows' names begin.
+    pub names_left: i32,
+    pub axis: Range<i32>,
+    pub sizes: Sizes,
 }
 
-impl ChartWriter<'_> {
-    /// Draws every chart as a plot below `top`, and returns the drawing's bottom edge.
-    pub(super) fn draw_plots(&mut self, top: i32, height: Height) -> i32 {
-        // The lab gives each compared run the whole width.
-        let is_in_lab = self.charts.is_in_lab;
-        let is_alone = is_in_lab || (self.charts.sides.len() == 1 && !self.charts.form.is_lanes());
-        let is_wide = match height {
-            Height::Given(height) if is_in_lab && height >= LAB_STACKED_BOX.1 => {
-                self.width >= LAB_STACKED_BOX.0
-            }
-            Height::Given(height) if height < self.least_stacked_height() => {
-                self.width >= LOW_SIDE_BY_SIDE_WIDTH
-            }
-            _ => self.width >= SIDE_BY_SIDE_WIDTH,
+impl<'a> Layout<'a> {
+    pub fn new(charts: &'a Charts, frame: Frame) -> Layout<'a> {
+        let width = frame.width.clamp(*WIDTHS.start(), *WIDTHS.end()) as i32;
+        let is_narrow = width < GUTTER_FROM || charts.form.is_lanes();
+        let mut layout = Layout {
+            charts,
+            sides: charts.sides(frame.side),
+            width,
+            is_narrow,
+            has_long_names: !is_narrow && width >= LONG_NAMES_FROM,
+            has_run_names: true,
+            names_left: 0,
+            axis: 0..0,
+            sizes: LEAST,
         };
-        let has_strips_above = self.drawing.strips_top.is_some() || self.drawing.is_folded;
 
-        let first_text = self.drawing.texts.len();
-        let bottom = if is_alone && is_wide && !has_strips_above {
-            self.draw_side_by_side(height)
-        } else {
-            self.draw_stacked(top, height)
+        layout.divide_width();
+        layout.sizes = match frame.height {
+            Some(height) => layout.sizes_within(height.min(*WIDTHS.end()) as i32),
+            None => layout.natural_sizes(),
         };
-        self.drawing.raise_texts(first_text);
-
-        let has_lag_plot = self.charts.chart(self.side, Panel::Lag).is_some();
-        if has_lag_plot && self.size.plots < PlotSize::Tight && !self.charts.form.is_lanes() {
-            return self.draw_terms(bottom + 2);
-        }
-        bottom
+        layout
     }
 
-    /// The width left of the time axis, for the strips' names and the labels of a y axis.
-    pub(super) fn left_margin(&self, has_names: bool, has_values: bool) -> i32 {
-        let strips = self.run.strips.iter().filter(|_| has_names);
-        let names = strips.map(|strip| TextKind::Name("").width(self.name_of(strip)) + 5);
+    fn divide_width(&mut self) {
+        let names = self.names_width();
+        let titles = TITLE_WIDTHS[usize::from(self.has_long_names)];
+        let runs = self.sides.iter().filter(|_| self.is_comparison());
+        let runs = runs.map(|side| Style::NAME.width(&self.charts.tracks(*side).name));
+        let runs = runs.max().map_or(0, |width| width + SPACE);
+
+        if self.is_narrow {
+            self.has_run_names = runs <= self.width / 3;
+        } else {
+            let beside_names = TITLE_WIDTHS[0] + runs;
+            self.has_run_names = beside_names + names <= self.width / 3;
+            let letter = Style::NAME.width("A") + SPACE;
+            self.names_left = match (self.is_comparison(), self.has_run_names) {
+                (false, _) => titles,
+                (true, true) => titles.max(beside_names),
+                (true, false) => titles.max(TITLE_WIDTHS[0] + letter),
+            };
+        }
+        self.axis = (self.names_left + names).clamp(MARGIN, self.width / 2)..self.width - MARGIN;
+    }
+
+    /// The width of the rows' names and the plot's scale.
+    fn names_width(&self) -> i32 {
+        let charts = self.charts;
+        let has_lag_plot = charts.panels.contains(&Panel::Lag) && !charts.allows_bars();
+        if charts.form.is_lanes() && !has_lag_plot {
+            return 0;
+        }
+
+        let ribbons = charts.runs.iter().take(1).flat_map(|run| run.ribbons());
+        let names = ribbons.map(|it| Style::NAME.width(self.name_of(it)));
         // Room for three digits keeps the axis in place during live play.
-        let highest = self
-            .charts
-            .first_count()
-            .saturating_add(self.axes.records)
-            .max(100);
-        let values =
-            has_values.then(|| TextKind::Value.width(&super::counts::count_tick(highest)) + 5);
-        names.chain(values).fold(MARGIN, i32::max)
+        names.fold(Style::WORD.width("000"), i32::max) + SPACE
     }
 
-    pub(super) fn name_of<'s>(&self, strip: &'s Strip) -> &'s str {
-        if length(&self.column) >= FULL_NAMES_WIDTH {
-            &strip.name
+    pub fn name_of<'r>(&self, ribbon: &'r Ribbon) -> &'r str {
+        if self.has_long_names {
+            &ribbon.name
         } else {
-            &strip.short_name
+            &ribbon.short_name
         }
     }
 
-    /// Returns the bottom edge.
-    fn draw_side_by_side(&mut self, height: Height) -> i32 {
-        let heights = match self.size.plots {
-            PlotSize::Full => PlotHeights {
-                least: 110,
-                natural: (self.width / 5).min(240),
-                most: self.width * 2 / 5,
-            },
-            _ => PlotHeights {
-                least: 60,
-                natural: 110,
-                most: self.width * 2 / 5,
-            },
-        };
-        let one_line = HEADING_HEIGHT + TIME_AXIS_HEIGHT;
-        let room = match height {
-            Height::Natural => {
-                let wanted = (heights.natural + LINE_HEIGHT).saturating_add(self.size.stretch);
-                wanted.min(heights.most)
-            }
-            Height::Given(height) => height - one_line,
-        };
-        let room = room.max(heights.least).max(self.least_lag_height());
-        let has_subtitle_line = room - LINE_HEIGHT >= TALL_PLOT.max(self.least_lag_height());
-        let y = HEADING_HEIGHT + i32::from(has_subtitle_line) * LINE_HEIGHT..HEADING_HEIGHT + room;
-
-        let charts = &self.run.charts;
-        let weight = |chart: &Chart| if chart.panel == Panel::Lag { 8 } else { 5 };
-        let total: i32 = charts.iter().map(weight).sum();
-        let narrowest = (self.width + COLUMN_GAP) * 5 / total.max(1) - COLUMN_GAP;
-        self.has_send_bars = self.fits_send_bars(narrowest, length(&y));
-        let mut reached = 0;
-        for chart in charts {
-            let edge = |weights: i32| (self.width + COLUMN_GAP) * weights / total;
-            self.column = edge(reached)..edge(reached + weight(chart)) - COLUMN_GAP;
-            reached += weight(chart);
-            let is_lag = chart.panel == Panel::Lag;
-            let left = self.column.start + self.left_margin(is_lag, !is_lag);
-            self.axis = left..self.column.end - MARGIN;
-
-            self.draw_plot_heading(chart, self.title_prefix(height), 0, has_subtitle_line);
-            self.draw_plot(chart, y.clone());
-            self.draw_time_axis(y.end, true);
-        }
-        y.end + TIME_AXIS_HEIGHT
+    pub fn is_comparison(&self) -> bool {
+        self.sides.len() > 1
     }
 
-    /// Like [`ChartWriter::draw_side_by_side`].
-    fn draw_stacked(&mut self, mut top: i32, height: Height) -> i32 {
-        let heights = self.stacked_heights();
-        let room = match height {
-            Height::Natural => self
-                .stacked_room(heights.natural)
-                .saturating_add(self.size.stretch),
-            Height::Given(height) => height - self.stacked_overhead(),
-        };
-        let most = if height == Height::Natural {
-            heights.most
-        } else {
-            room
-        };
-        let mut fitting = (heights.least..=most.min(room)).rev();
-        let plot = fitting
-            .find(|plot| self.stacked_room(*plot) <= room)
-            .unwrap_or(heights.least);
-
-        if plot < most {
-            // The px that cannot be shared equally keep the total exact.
-            top += (room - self.stacked_room(plot)).max(0);
-        }
-
-        let prefix = self.title_prefix(height);
-        self.has_send_bars = self.fits_send_bars(self.width, plot);
-        let charts = &self.run.charts;
-        for (index, chart) in charts.iter().enumerate() {
-            self.draw_plot_heading(chart, prefix, top, false);
-            let start = top + HEADING_HEIGHT;
-            let y = start..start + self.stacked_height(chart, plot);
-            self.draw_plot(chart, y.clone());
-
-            let is_last = index + 1 == charts.len();
-            let bottom = self.draw_time_axis(y.end, is_last);
-            top = if is_last { bottom } else { y.end + STACK_GAP };
-        }
-        top
+    pub fn has_bars(&self) -> bool {
+        self.sizes.row > 0
     }
 
-    /// Without the runs' names above them, the titles tell A from B.
-    fn title_prefix(&self, height: Height) -> &'static str {
-        match (height, self.charts.sides.len()) {
-            (Height::Given(_), 2) => ["A ", "B "][self.side],
-            _ => "",
-        }
+    pub fn lacks_plot(&self) -> bool {
+        self.sizes.plot == 0 && self.charts.panels.contains(&Panel::Lag)
     }
 
-    fn stacked_heights(&self) -> PlotHeights {
-        let (least, natural) = match self.size.plots {
-            PlotSize::Full => (64, 96),
-            PlotSize::Compact => (44, 52),
-            PlotSize::Tight | PlotSize::Minimal => (20, 32),
-        };
-        PlotHeights {
-            least,
+    pub fn heights(&self) -> Heights {
+        let height = |sizes| self.stack(sizes).1.unsigned_abs();
+        let natural = height(self.natural_sizes());
+        Heights {
+            least: height(LEAST).min(natural),
             natural,
-            most: 280,
         }
     }
 
-    /// The height of a chart's plot if that of a client is `plot`.
-    fn stacked_height(&self, chart: &Chart, plot: i32) -> i32 {
-        if chart.panel != Panel::Lag {
-            return plot;
-        }
-        let strips = self.run.strips.len() as i32;
-        (plot * strips * 8 / 25).max(self.least_lag_height())
+    /// Whether there are few sends, and every bar's label fits the time axis.
+    fn allows_bars(&self) -> bool {
+        let charts = self.charts;
+        let runs = charts.runs.iter();
+        let mut rows = runs.flat_map(|run| charts.panels.iter().flat_map(|it| run.rows(*it)));
+        charts.allows_bars()
+            && (charts.form.is_lanes()
+                || rows.all(|row| Style::ROW.width(&row.label) <= self.axis.len() as i32))
     }
 
-    fn stacked_room(&self, plot: i32) -> i32 {
-        let charts = self.run.charts.iter();
-        charts.map(|chart| self.stacked_height(chart, plot)).sum()
-    }
-
-    fn stacked_overhead(&self) -> i32 {
-        self.run.charts.len() as i32 * (HEADING_HEIGHT + STACK_GAP) - STACK_GAP + TIME_AXIS_HEIGHT
-    }
-
-    fn least_stacked_height(&self) -> i32 {
-        self.stacked_overhead() + self.stacked_room(self.stacked_heights().natural)
-    }
-
-    fn least_lag_height(&self) -> i32 {
-        let has_strips = self.charts.chart(self.side, Panel::Lag).is_some();
-        i32::from(has_strips) * self.run.strips.len() as i32 * (MIN_STRIP_HEIGHT + STRIP_GAP)
-    }
-
-    fn draw_plot_heading(&mut self, chart: &Chart, prefix: &str, top: i32, has_two_lines: bool) {
-        let Range {
-            start: left,
-            end: right,
-        } = self.column;
-        let title = [format!("{prefix}{}", chart.title)];
-        let Some(title) = TextKind::Title.fit(&title, right - left) else {
-            return;
-        };
-        self.write_fitted(TextKind::Title, left, top + 12, title);
-
-        let (x, y) = if has_two_lines {
-            (left, top + 12 + LINE_HEIGHT)
+    fn natural_sizes(&self) -> Sizes {
+        let sizes = if self.charts.form.is_lanes() {
+            LANES
         } else {
-            (left + title.width + 5, top + 12)
+            NATURAL
         };
-        let kind = TextKind::Word("chart-subtitle");
-        let subtitles = if self.has_send_bars {
-            slice::from_ref(&chart.row_unit)
-        } else {
-            &chart.subtitles
-        };
-        if chart.panel == Panel::Lag {
-            self.draw_lag_key(x..right, y);
-        } else if let Some(subtitle) = kind.fit(subtitles, right - x) {
-            self.write_fitted(kind, x, y, subtitle);
+        Sizes {
+            row: i32::from(self.allows_bars()) * sizes.row,
+            terms: i32::from(self.needs_terms()) * sizes.terms,
+            ..sizes
         }
     }
 
-    fn draw_plot(&mut self, chart: &Chart, y: Range<i32>) {
-        if self.has_send_bars && chart.panel != Panel::Lag {
-            return self.draw_send_bars(chart, y);
-        }
-
-        self.register_and_shade_plot(chart, &chart.shaded, y.clone());
-        if chart.panel == Panel::Lag {
-            self.draw_lag_plot(y);
+    fn sizes_within(&self, height: i32) -> Sizes {
+        let spare = |sizes| height - self.stack(sizes).1;
+        let with_bars = Sizes {
+            row: LEAST_ROW,
+            ..LEAST
+        };
+        let mut sizes = if self.allows_bars() && spare(with_bars) >= 0 {
+            with_bars
+        } else if spare(LEAST) >= 0 {
+            LEAST
         } else {
-            self.draw_counts(chart, y);
+            Sizes { plot: 0, ..LEAST }
+        };
+
+        for (step, (part, most)) in GROWTH.into_iter().enumerate() {
+            if step == TERMS_STEP && self.needs_terms() && spare(sizes) >= NATURAL.terms {
+                sizes.terms = NATURAL.terms;
+            }
+
+            // One px more for a part costs as many as the drawing has such parts.
+            let mut grown = sizes;
+            *part(&mut grown) += 1;
+            let room = spare(sizes).max(0);
+            let affordable = room.checked_div(spare(sizes) - spare(grown)).unwrap_or(0);
+            let size = part(&mut sizes);
+            if *size > 0 {
+                *size = most.min(*size + affordable);
+            }
         }
+        sizes
+    }
+
+    /// Frames of live play share their layout, so they always keep the line for the terms.
+    fn needs_terms(&self) -> bool {
+        let charts = self.charts;
+        let ribbons = charts.runs.iter().flat_map(|run| &run.brokers);
+        let facts = ribbons.flat_map(|it| &it.segments).flat_map(|it| &it.facts);
+        let mut words = facts.map(|fact| fact.in_full());
+        charts.form.is_live() || words.any(|word| charts.words.has_term(word))
+    }
+
+    /// The areas of the tracks at `sizes`, and the height of the drawing.
+    pub fn stack(&self, sizes: Sizes) -> (Vec<TrackArea>, i32) {
+        let charts = self.charts;
+        let brokers = (!charts.form.is_lanes()).then_some(Track::Brokers);
+        let timelines = charts.panels.iter().map(|panel| Track::Timeline(*panel));
+
+        let mut areas = Vec::new();
+        let mut top = self.incidents_height();
+        for track in brokers.into_iter().chain(timelines) {
+            for &side in &self.sides {
+                if !areas.is_empty() {
+                    top += self.gap_at(side, sizes);
+                }
+                top += self.heading_height(track);
+                let y = top..top + self.height_of(track, sizes);
+                top = y.end;
+                areas.push(TrackArea { track, side, y });
+            }
+        }
+        (areas, top + AXIS_HEIGHT + sizes.terms)
+    }
+
+    /// The distance from a track to the one above it, as far as it is free of a heading.
+    pub fn gap_above(&self, area: &TrackArea) -> i32 {
+        if self.is_narrow {
+            0
+        } else {
+            self.gap_at(area.side, self.sizes)
+        }
+    }
+
+    /// Run B's track is closer to run A's than to the next.
+    fn gap_at(&self, side: Side, sizes: Sizes) -> i32 {
+        if side == self.sides[0] {
+            sizes.gap
+        } else {
+            LEAST.gap
+        }
+    }
+
+    /// The brokers have a heading only for the name of a run that is not beside them.
+    pub fn heading_height(&self, track: Track) -> i32 {
+        let has_heading = match track {
+            Track::Brokers => self.is_comparison() && (self.is_narrow || !self.has_run_names),
+            Track::Timeline(_) => self.is_narrow,
+        };
+        i32::from(has_heading) * HEADING
+    }
+
+    fn height_of(&self, track: Track, sizes: Sizes) -> i32 {
+        let runs = &self.charts.runs;
+        let Track::Timeline(panel) = track else {
+            return runs[0].brokers.len() as i32 * (sizes.ribbon + RIBBON_GAP) - RIBBON_GAP;
+        };
+
+        let rows = runs.iter().map(|run| run.rows(panel).len()).max();
+        let rows = rows.unwrap_or(0) as i32 + i32::from(self.has_caption_row(panel));
+        let bars = rows * sizes.row + 2 * BAR_PADDING;
+        match (panel, sizes.row > 0) {
+            (Panel::Lag, true) if self.charts.form.is_lanes() => bars,
+            (Panel::Lag, true) => sizes.ribbon + RIBBON_GAP + bars,
+            (Panel::Lag, false) => sizes.ribbon + sizes.plot,
+            (_, true) => bars,
+            (_, false) => sizes.client,
+        }
+    }
+
+    /// Whether a client's bars have a row above them, for captions that its heading cannot hold.
+    pub fn has_caption_row(&self, panel: Panel) -> bool {
+        let words = &self.charts.words;
+        self.charts.runs.iter().any(|run| {
+            let captions = run.client(panel).into_iter().flat_map(|it| &it.captions);
+            let required = captions.filter(|it| it.rank == Rank::Required && !it.is_prompt);
+            let needed: i32 = required
+                .map(|it| Style::FACT.width(&it.wordings[0]) + SPACE)
+                .sum();
+            let heading = words.heading_width(panel) + needed;
+            needed > 0 && !(self.charts.form.is_lanes() && heading <= self.width)
+        })
+    }
+
+    fn incidents_height(&self) -> i32 {
+        if !self.charts.form.is_lanes() {
+            return 0;
+        }
+        let runs = self.charts.runs.iter();
+        let places = runs.flat_map(|run| self.place_incidents(&run.incidents));
+        places.map(|(_, row)| row + 1).max().unwrap_or(0) * INCIDENT_HEIGHT + 10
     }
 }

@@ -16,13 +16,12 @@ const SLOPES_PER_AXIS: u64 = 25;
 pub(super) struct Outline(Vec<(Tenths, Tenths)>);
 
 impl ChartWriter<'_> {
-    /// Follows `values` from `from` to `to`, as far as the axis shows them. `y` gives the place of a
-    /// value. Steady rises become a slope, and any other change a step.
+    /// Follows `heights` from `from` to `to`, as far as the axis shows them. Steady rises become a
+    /// slope, and any other change a step.
     pub(super) fn outline(
         &self,
-        values: impl Iterator<Item = (Millis, u64)>,
+        heights: impl Iterator<Item = (Millis, Tenths)>,
         (from, to): (Millis, Millis),
-        y: impl Fn(u64) -> Tenths,
     ) -> Outline {
         let range = self.charts.range;
         let (from, to) = (from.max(range.0), to.min(range.1));
@@ -31,34 +30,36 @@ impl ChartWriter<'_> {
         }
         let longest_slope =
             LONG_WAIT.min(Millis(self.charts.scale_length() as u64 / SLOPES_PER_AXIS));
-        let width = f64::from(px(length(&self.axis)));
-        let x = |at| px(self.axis.start) + (self.charts.fraction(at) * width).round() as Tenths;
+        let axis = &self.layout.axis;
+        let width = f64::from(px(length(axis)));
+        let x = |at| px(axis.start) + (self.charts.fraction(at) * width).round() as Tenths;
 
-        let mut values = values.take_while(|(at, _)| *at <= to).peekable();
-        let (mut since, mut value) = (from, 0);
-        while let Some((_, earlier)) = values.next_if(|(at, _)| *at <= from) {
-            value = earlier;
+        let mut heights = heights.take_while(|(at, _)| *at < to).peekable();
+        let (mut since, mut y) = (from, None);
+        while let Some((_, earlier)) = heights.next_if(|(at, _)| *at <= from) {
+            y = Some(earlier);
         }
+        let Some(mut y) = y else {
+            return Outline(Vec::new());
+        };
 
-        let mut points = vec![(x(from), y(value))];
-        while let Some((at, mut next)) = values.next() {
-            if next == value {
-                continue;
-            }
-            while let Some((_, later)) = values.next_if(|it| x(it.0) - x(at) < px(1)) {
+        let mut points = vec![(x(from), y)];
+        while let Some((at, mut next)) = heights.next() {
+            while let Some((_, later)) = heights.next_if(|it| next != y && x(it.0) - x(at) < px(1))
+            {
                 next = later;
             }
-            if next == value {
+            if next == y {
                 continue;
             }
 
-            if next < value || at.since(since) > longest_slope {
-                points.push((x(at), y(value)));
+            if next > y || at.since(since) > longest_slope {
+                points.push((x(at), y));
             }
-            points.push((x(at), y(next)));
-            (since, value) = (at, next);
+            points.push((x(at), next));
+            (since, y) = (at, next);
         }
-        points.push((x(to), y(value)));
+        points.push((x(to), y));
         Outline(points)
     }
 }
@@ -92,41 +93,21 @@ impl Outline {
         path + "z"
     }
 
-    /// The part of the line from `left` to `right`.
-    fn between(&self, left: Tenths, right: Tenths) -> Outline {
-        let edge = |x| self.y_at(x).map(|y| (x, y));
-        let [first, last] = [left, right].map(|x| self.0.partition_point(|point| point.0 < x));
-        let inside = self.0[first..last.max(first)].iter().copied();
-        Outline(
-            edge(left)
-                .into_iter()
-                .chain(inside)
-                .chain(edge(right))
-                .collect(),
-        )
+    pub fn top(&self) -> Option<Tenths> {
+        self.0.iter().map(|(_, y)| *y).min()
     }
 
-    /// Whether the line enters a rectangle, which is in px.
-    pub fn crosses(&self, x: &Range<i32>, y: &Range<i32>) -> bool {
-        let part = self.between(px(x.start), px(x.end));
-        let heights = || part.0.iter().map(|point| point.1);
-        heights().any(|own| own > px(y.start)) && heights().any(|own| own < px(y.end))
-    }
-
-    /// Like [`Outline::line`], with a break at each of `gaps`, which are in px and in order.
-    pub fn line_around(&self, gaps: &[Range<i32>]) -> String {
-        let starts = [Tenths::MIN]
-            .into_iter()
-            .chain(gaps.iter().map(|it| px(it.end)));
-        let ends = gaps.iter().map(|it| px(it.start)).chain([Tenths::MAX]);
-        let parts = starts.zip(ends).filter(|(left, right)| left < right);
-        parts
-            .map(|(left, right)| self.between(left, right).line())
-            .collect()
+    /// The rows of px that the line and its stroke reach within `x`, if it is there at all.
+    pub fn rows_within(&self, x: &Range<i32>) -> Option<Range<i32>> {
+        let edges = [px(x.start), px(x.end)];
+        let [first, last] = edges.map(|x| self.0.partition_point(|point| point.0 < x));
+        let inside = self.0[first..last].iter().map(|(_, y)| *y);
+        let heights = inside.chain(edges.into_iter().filter_map(|x| self.y_at(x)));
+        Some(heights.clone().min()? / 10 - 1..heights.max()? / 10 + 2)
     }
 
     /// The y at `x`, or `None` beyond the ends of the line.
-    pub fn y_at(&self, x: Tenths) -> Option<Tenths> {
+    fn y_at(&self, x: Tenths) -> Option<Tenths> {
         let next = self.0.partition_point(|point| point.0 < x);
         let (&(right, end), &(left, start)) =
             (self.0.get(next)?, self.0.get(next.checked_sub(1)?)?);

@@ -1,146 +1,134 @@
-//! Writes the texts of a drawing, and notes the area that each takes.
+//! Writes the texts of a drawing, and finds room for them.
+//!
+//! Each text is set to the width that it has in a usual font, so the viewer's font moves nothing.
 
-use std::fmt::Write;
 use std::ops::Range;
 
-use super::ChartWriter;
-use crate::charts::drawing::{ASCENT, TextBox};
+use super::{ChartWriter, length};
+use crate::charts::drawing::{TextBox, gaps};
 use crate::picture::Font;
 use crate::svg::escape;
 
+/// The distance between the baselines of two lines.
+pub(super) const LINE_HEIGHT: i32 = 15;
+
 #[derive(Clone, Copy)]
-pub(super) enum TextKind<'a> {
-    Plain,
-    Title,
-    /// The label of a bar in a chart.
-    Row,
-    /// A label of the y axis, which ends at its x.
-    Value,
-    /// A label of the time axis, which is centred on its x.
-    Time,
-    /// The first label of a plot, with the CSS class of its colour.
-    MainLabel(&'a str),
-    /// Its second label, or a word inside a shape.
-    Label(&'a str),
-    /// The name of a strip, which ends at its x.
-    Name(&'a str),
-    /// The words in a segment of a strip.
-    Word(&'a str),
+pub(super) struct Style {
+    font: Font,
+    /// The CSS classes of its font and of its colour.
+    classes: [&'static str; 2],
 }
 
-/// The wording that fits a room, and its width.
-#[derive(Clone, Copy)]
-pub(super) struct Fitted<'a> {
-    pub text: &'a str,
-    pub width: i32,
-    /// Whether a wide font has to be narrowed to that width.
-    is_narrowed: bool,
-}
+impl Style {
+    pub const TITLE: Style = Style::new("chart-title", 13, true);
+    /// One of a client's facts.
+    pub const FACT: Style = Style::new("chart-fact", 12, true);
+    /// The label of a bar.
+    pub const ROW: Style = Style::new("chart-row", 12, false);
+    /// The name of a row or a run, or a state that is not healthy.
+    pub const NAME: Style = Style::new("chart-name", 11, true);
+    pub const WORD: Style = Style::new("chart-word", 11, false);
 
-impl TextKind<'_> {
-    fn font(self) -> Font {
-        let (size, bold) = match self {
-            TextKind::Title => (13, true),
-            TextKind::MainLabel(_) => (12, true),
-            TextKind::Plain | TextKind::Row | TextKind::Label(_) => (12, false),
-            TextKind::Name(_) => (11, true),
-            TextKind::Value | TextKind::Time | TextKind::Word(_) => (11, false),
-        };
-        Font { size, bold }
+    const fn new(class: &'static str, size: u32, bold: bool) -> Style {
+        Style {
+            font: Font { size, bold },
+            classes: [class, ""],
+        }
     }
 
-    /// The width of `text` in the widest common font.
+    pub const fn coloured(mut self, class: &'static str) -> Style {
+        self.classes[1] = class;
+        self
+    }
+
     pub fn width(self, text: &str) -> i32 {
-        self.font().width(text) as i32
+        self.font.usual_width(text) as i32
+    }
+
+    /// The least distance from another text on its line. Two larger ones would read as one.
+    fn distance(self) -> i32 {
+        if self.font.size > 11 { 12 } else { 7 }
     }
 
     /// The top and bottom of a text whose baseline is at `y`.
     pub fn rows(self, y: i32) -> Range<i32> {
-        let descent = if self.font().size > 11 { 4 } else { 3 };
-        y - ASCENT..y + descent
+        let descent = if self.font.size > 11 { 4 } else { 3 };
+        y - 11..y + descent
     }
-
-    /// The first of `wordings` that fits `room` px in a usual font.
-    pub fn fit(self, wordings: &[String], room: i32) -> Option<Fitted<'_>> {
-        wordings.iter().find_map(|text| {
-            // A browser that rounds each glyph to a whole px exceeds the estimate a little.
-            let is_narrowed = self.width(text) * 21 / 20 > room;
-            let width = if is_narrowed {
-                self.font().usual_width(text) as i32
-            } else {
-                self.width(text)
-            };
-            (width <= room).then_some(Fitted {
-                text,
-                width,
-                is_narrowed,
-            })
-        })
-    }
-}
-
-/// The top and bottom of the letters on the baseline `y`, which no line should cross.
-pub(super) fn letter_rows(y: i32) -> Range<i32> {
-    y - 10..y + 1
 }
 
 impl ChartWriter<'_> {
-    /// Writes a text whose baseline is at `y`.
-    pub(super) fn write_text(&mut self, kind: TextKind<'_>, x: i32, y: i32, text: &str) {
-        let width = kind.width(text);
-        self.write_fitted(
-            kind,
-            x,
-            y,
-            Fitted {
-                text,
-                width,
-                is_narrowed: false,
-            },
+    /// Writes a text that begins at `x`, and whose baseline is at `y`.
+    pub(super) fn write(&mut self, style: Style, x: i32, y: i32, text: &str) {
+        let [font, colour] = style.classes;
+        let width = style.width(text);
+        let mut markup = format!(
+            r#"<text class="chart-text {font} {colour}" x="{x}" y="{y}" textLength="{width}" lengthAdjust="spacingAndGlyphs">"#
         );
-    }
-
-    pub(super) fn write_fitted(&mut self, kind: TextKind<'_>, x: i32, y: i32, fitted: Fitted<'_>) {
-        let width = fitted.width;
-        let (class, colour, left) = match kind {
-            TextKind::Plain => ("", "", x),
-            TextKind::Title => ("chart-title", "", x),
-            TextKind::Row => ("chart-row", "", x),
-            TextKind::Value => ("chart-value", "", x - width),
-            TextKind::Time => ("chart-time", "", x - width / 2),
-            TextKind::MainLabel(colour) => ("chart-label chart-main ", colour, x),
-            TextKind::Label(colour) => ("chart-label ", colour, x),
-            TextKind::Name(colour) => ("chart-name ", colour, x - width),
-            TextKind::Word(colour) => ("chart-word ", colour, x),
-        };
-
-        let out = &mut self.drawing.markup;
-        let start = out.len();
-        let _ = write!(
-            out,
-            r#"<text class="chart-text {class}{colour}" x="{x}" y="{y}""#
-        );
-        if fitted.is_narrowed {
-            let _ = write!(
-                out,
-                r#" textLength="{width}" lengthAdjust="spacingAndGlyphs""#
-            );
-        }
-        out.push('>');
-        escape(out, fitted.text);
-        out.push_str("</text>");
+        escape(&mut markup, text);
+        markup.push_str("</text>");
 
         self.drawing.texts.push(TextBox {
-            x: left..left + width,
-            y: kind.rows(y),
-            bytes: start..out.len(),
+            x: x..x + width,
+            y: style.rows(y),
+            markup,
         });
+    }
+
+    /// Writes the first of `wordings` that fits a free part of `x`, at the start of the first such
+    /// part. Returns whether there was one.
+    pub(super) fn write_within(
+        &mut self,
+        style: Style,
+        x: &Range<i32>,
+        y: i32,
+        wordings: &[String],
+    ) -> bool {
+        let rooms = self.free_parts(style, x, y);
+        let place = wordings.iter().find_map(|text| {
+            let width = style.width(text);
+            let room = rooms.iter().find(|room| width <= length(room))?;
+            Some((room.start, text))
+        });
+        if let Some((x, text)) = place {
+            self.write(style, x, y, text);
+        }
+        place.is_some()
+    }
+
+    /// Writes the first of `wordings` that fits, so that it ends where `x` ends.
+    pub(super) fn write_right_aligned(
+        &mut self,
+        style: Style,
+        x: &Range<i32>,
+        y: i32,
+        wordings: &[&str],
+    ) {
+        let room = self.free_parts(style, x, y).pop().unwrap_or_default();
+        if let Some(text) = wordings.iter().find(|it| style.width(it) <= length(&room)) {
+            self.write(style, room.end - style.width(text), y, text);
+        }
+    }
+
+    /// The parts of `x` in which a text on the baseline `y` keeps its distance from every other.
+    pub(super) fn free_parts(&self, style: Style, x: &Range<i32>, y: i32) -> Vec<Range<i32>> {
+        let rows = style.rows(y);
+        let texts = self.drawing.texts.iter();
+        let beside = texts.filter(|text| meet(&text.y, &rows));
+        gaps(
+            x.clone(),
+            beside.map(|text| text.x.clone()),
+            style.distance(),
+        )
     }
 
     /// Whether no text has been written in an area.
     pub(super) fn is_free(&self, x: &Range<i32>, y: &Range<i32>) -> bool {
-        let meet = |a: &Range<i32>, b: &Range<i32>| a.start < b.end && b.start < a.end;
         let mut texts = self.drawing.texts.iter();
         !texts.any(|text| meet(&text.x, x) && meet(&text.y, y))
     }
+}
+
+fn meet(a: &Range<i32>, b: &Range<i32>) -> bool {
+    a.start < b.end && b.start < a.end
 }

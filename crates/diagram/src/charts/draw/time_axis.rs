@@ -1,16 +1,18 @@
-//! Draws a time axis, with its ticks and any fold.
+//! Draws the time axis, with its ticks and any fold.
 
 use std::fmt::Write;
 
 use highwater_core::kafka::ids::Millis;
 
-use super::{ChartWriter, LINE_HEIGHT, TIME_AXIS_HEIGHT, TextKind, length};
+use super::text::Style;
+use super::{ChartWriter, length};
 use crate::charts::fold::Fold;
 
-/// The least width of a chart for each interval between ticks of its time axis: if it has the
-/// drawing's whole width, and if it has a column of it.
-const WIDTH_PER_TIME_TICK: i32 = 70;
-const COLUMN_WIDTH_PER_TIME_TICK: i32 = 46;
+/// The least width of the axis for each interval between its ticks.
+const WIDTH_PER_TICK: i32 = 64;
+/// The distance from the axis to the baseline of its labels.
+const LABEL_DEPTH: i32 = 17;
+const LABEL: Style = Style::WORD.coloured("chart-time");
 
 /// The smallest of 1, 2, 5, 10, 20 … that divides `range` into at most `count` parts.
 fn tick_step(range: u64, count: u64) -> u64 {
@@ -30,23 +32,20 @@ fn time_tick(ms: u64) -> String {
 }
 
 impl ChartWriter<'_> {
-    /// Draws a time axis at `y`, and returns its bottom edge.
-    pub(super) fn draw_time_axis(&mut self, y: i32, has_labels: bool) -> i32 {
+    pub(super) fn draw_time_axis(&mut self) {
         let charts = self.charts;
+        let y = self.drawing.axis_y();
         let (from, to) = charts.range;
         let origin = charts.origin();
-        let intervals = if length(&self.column) < self.width {
-            length(&self.column) / COLUMN_WIDTH_PER_TIME_TICK
-        } else {
-            self.width / WIDTH_PER_TIME_TICK
-        };
-        let intervals = intervals.max(1).unsigned_abs().into();
-        let step = tick_step(charts.scale_length() as u64, intervals);
-        let baseline = has_labels.then_some(y + LINE_HEIGHT + 1);
+        let intervals = (length(&self.layout.axis) / WIDTH_PER_TICK).max(1);
+        let step = tick_step(
+            charts.scale_length() as u64,
+            intervals.unsigned_abs().into(),
+        );
 
         let to_scale = match &charts.fold {
             Some(fold) => {
-                self.draw_fold(fold, y, baseline);
+                self.draw_fold(fold, y);
                 vec![(from, fold.times.0), (fold.times.1, to)]
             }
             None => vec![(from, to)],
@@ -54,7 +53,7 @@ impl ChartWriter<'_> {
 
         let mut path = String::new();
         for (from, to) in to_scale {
-            let _ = write!(path, "M{} {y}H{}", self.x(from), self.x(to));
+            let _ = write!(path, "M{} {y}.5H{}", self.x(from), self.x(to));
             if !charts.has_scale {
                 continue;
             }
@@ -62,35 +61,32 @@ impl ChartWriter<'_> {
             for ms in ticks.map(|index| index * step) {
                 let x = self.x(origin.plus(Millis(ms)));
                 let _ = write!(path, "M{x} {y}v4");
-                if let Some(baseline) = baseline {
-                    self.write_time(x, baseline, &time_tick(ms));
-                }
+                self.write_time(x, y, &time_tick(ms));
             }
         }
-        self.write_path("chart-axis", "", &path);
-        y + TIME_AXIS_HEIGHT - i32::from(!has_labels) * LINE_HEIGHT
+        self.write_path("chart-axis", &path);
     }
 
     /// Draws the folded part of the axis dashed, between two break marks and above its duration.
-    fn draw_fold(&mut self, fold: &Fold, y: i32, baseline: Option<i32>) {
+    fn draw_fold(&mut self, fold: &Fold, y: i32) {
         let (left, right) = (self.x(fold.times.0), self.x(fold.times.1));
-        self.write_path("chart-axis", "chart-fold", &format!("M{left} {y}H{right}"));
+        self.write_path("chart-axis chart-dashed", &format!("M{left} {y}.5H{right}"));
         let marks = [left, right - 8].map(|x| format!("M{x} {}l4-9m0 9l4-9", y + 5));
-        self.write_path("chart-axis", "chart-break", &marks.concat());
+        self.write_path("chart-axis chart-break", &marks.concat());
 
-        if let Some(baseline) = baseline
-            && let Some(label) = TextKind::Time.fit(&fold.labels, right - left)
-        {
-            self.write_fitted(TextKind::Time, (left + right) / 2, baseline, label);
+        let mut labels = fold.labels.iter();
+        if let Some(label) = labels.find(|it| LABEL.width(it) <= right - left) {
+            self.write_time((left + right) / 2, y, label);
         }
     }
 
-    /// Writes the label of a tick inside the drawing, unless it would touch another.
-    fn write_time(&mut self, x: i32, y: i32, label: &str) {
-        let half = TextKind::Time.width(label) / 2 + 1;
-        let x = x.min(self.width - half).max(half);
-        if self.is_free(&(x - half..x + half), &TextKind::Time.rows(y)) {
-            self.write_text(TextKind::Time, x, y, label);
+    /// Centres a label below the axis and inside the drawing, unless it would touch another.
+    fn write_time(&mut self, x: i32, axis_y: i32, label: &str) {
+        let width = LABEL.width(label);
+        let left = (x - width / 2).min(self.layout.width - width);
+        let (left, y) = (left.max(0), axis_y + LABEL_DEPTH);
+        if self.is_free(&(left - 4..left + width + 4), &LABEL.rows(y)) {
+            self.write(LABEL, left, y, label);
         }
     }
 }

@@ -1,9 +1,9 @@
-//! The states of the HW's strip: whether the elected leader's HW rises, and why not.
+//! The states of the HW's ribbon: whether the elected leader's HW rises, and why not.
 
 use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis};
 use highwater_summary::{BrokerFault, ClusterStatus, LONG_WAIT, NOTICEABLE, WaitReason};
 
-use super::{divide, joined, value_at};
+use crate::charts::periods::{divide, joined, value_at};
 use crate::timeline::{Lane, NoLatency, Span, SpanKind, Timeline};
 use crate::view::Source;
 
@@ -33,10 +33,20 @@ pub enum HwState {
     Still,
 }
 
-/// A period of one state, with the size of the ISR if the strip counts it.
+impl HwState {
+    /// Whether the HW stands still for a reason that the ribbon gives.
+    pub fn is_stuck(&self) -> bool {
+        !matches!(
+            self,
+            HwState::SlowedBy(_) | HwState::Rising | HwState::Still
+        )
+    }
+}
+
+/// A period of one state, with the size of the ISR if the ribbon counts it.
 type HwPeriod = (Millis, Millis, (HwState, Option<usize>));
 
-/// The facts that the strip needs from a [`ClusterStatus`].
+/// The facts that the ribbon needs from a [`ClusterStatus`].
 #[derive(PartialEq)]
 struct Replicas {
     has_acting_leader: bool,
@@ -184,11 +194,7 @@ pub(super) fn periods(source: &Source<'_>) -> Vec<HwPeriod> {
     let is_counted = replicas.iter().any(|it| !it.by.is_isr_full);
     let periods = divide(changes.into_iter(), timeline.end, |from, to| {
         let state = state_in(from, to);
-        let has_count = is_counted
-            && !matches!(
-                state,
-                HwState::NoLeader { .. } | HwState::TooFewInSync { .. }
-            );
+        let has_count = is_counted && matches!(state, HwState::Rising | HwState::Still);
         (state, has_count.then(|| value_at(&replicas, from).in_sync))
     });
     rises.judge(periods)
@@ -219,7 +225,7 @@ struct Rises<'a> {
 
 impl Rises<'_> {
     fn of(timeline: &Timeline) -> Rises<'_> {
-        let interval = timeline.progress.pace.interval.max(LONG_WAIT);
+        let interval = timeline.progress.interval.max(LONG_WAIT);
         Rises {
             times: &timeline.progress.hw_rises,
             end: timeline.end,

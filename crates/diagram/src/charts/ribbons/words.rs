@@ -1,41 +1,33 @@
-//! The words in the strips' segments.
+//! The words in the ribbons.
 
-use highwater_core::kafka::ids::{BrokerId, BrokerSet};
+use highwater_core::kafka::ids::BrokerId;
 use highwater_i18n::{Text, say};
 use highwater_summary::{BrokerFault, ElectionKind, ReplicaRole};
 
 use super::{BrokerState, HwState, Lack, State, Trouble};
 use crate::steps::labels::fault_label;
 
-/// One thing that a segment says. A segment has one of its wordings whole, or none.
+/// One thing that a ribbon says. It has one of the wordings whole, or none.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Fact {
-    /// The plain wording, which identifies the fact from one segment to the next.
-    pub name: String,
     /// The full text, then any shorter ones.
     pub wordings: Vec<String>,
-    pub tone: Tone,
-}
-
-/// The importance of a fact, in ascending order.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd)]
-pub enum Tone {
-    /// A healthy state.
-    Usual,
-    Notable,
-    Fault,
-    Loss,
+    /// Whether it is a healthy state.
+    pub is_usual: bool,
 }
 
 impl Fact {
-    fn new(tone: Tone, wordings: impl IntoIterator<Item = String>) -> Fact {
-        let mut wordings: Vec<String> = wordings.into_iter().collect();
-        wordings.dedup();
-        let name = wordings.first().cloned().unwrap_or_default();
+    fn notable(wordings: impl IntoIterator<Item = String>) -> Fact {
         Fact {
-            name,
-            wordings,
-            tone,
+            wordings: wordings.into_iter().collect(),
+            is_usual: false,
+        }
+    }
+
+    fn usual(wordings: impl IntoIterator<Item = String>) -> Fact {
+        Fact {
+            is_usual: true,
+            ..Fact::notable(wordings)
         }
     }
 
@@ -44,28 +36,32 @@ impl Fact {
     }
 }
 
+/// Names brokers where the word "broker" does not fit: "B2, B3".
+pub fn short_names(brokers: &[BrokerId], text: &Text) -> String {
+    let names = brokers.iter().map(|id| text.short_broker_name(*id));
+    names.collect::<Vec<_>>().join(", ")
+}
+
 pub fn facts(state: &State, text: &Text) -> Vec<Fact> {
     match state {
-        State::Hw(state, in_sync) => {
-            let count = in_sync.map(|n| Fact::new(Tone::Usual, [say!(text, ChartInSyncCount, n)]));
-            hw_fact(state, text).into_iter().chain(count).collect()
-        }
+        State::Hw(state, in_sync) => hw_facts(state, *in_sync, text),
         State::Broker(state) => broker_facts(*state, text),
     }
 }
 
-fn hw_fact(state: &HwState, text: &Text) -> Option<Fact> {
-    let short_names = |brokers: &BrokerSet| {
-        let names: Vec<String> = brokers
-            .iter()
-            .map(|id| text.short_broker_name(id))
-            .collect();
-        names.join(", ")
-    };
+fn hw_facts(state: &HwState, in_sync: Option<usize>, text: &Text) -> Vec<Fact> {
+    let count = in_sync.map(|n| say!(text, ChartInSyncCount, n));
 
-    let wordings = match state {
-        HwState::Still => return None,
-        HwState::Rising => return Some(Fact::new(Tone::Usual, [say!(text, ChartRising)])),
+    let mut wordings = match state {
+        HwState::Still => return count.into_iter().map(|it| Fact::usual([it])).collect(),
+        // A narrow segment keeps the count, which is all that changes in a healthy HW's ribbon.
+        HwState::Rising => {
+            let rising = say!(text, ChartRising);
+            return vec![match count {
+                Some(count) => Fact::usual([format!("{rising} · {count}"), count]),
+                None => Fact::usual([rising]),
+            }];
+        }
         HwState::NoLeader { has_acting_leader } => {
             let precise = has_acting_leader.then(|| say!(text, ChartNoWorkingLeader));
             precise
@@ -76,17 +72,18 @@ fn hw_fact(state: &HwState, text: &Text) -> Option<Fact> {
         HwState::LeaderCutOff => vec![say!(text, ChartLeaderCutOff), say!(text, TimelineIsolated)],
         HwState::WaitsFor(holders) => {
             let brokers: Vec<BrokerId> = holders.iter().collect();
+            let names = short_names(&brokers, text);
             vec![
                 say!(text, ChartWaitsFor, brokers),
-                say!(text, ChartWaitsForShort, names = short_names(holders)),
-                say!(text, ChartWaits),
+                say!(text, ChartWaitsForShort, names),
             ]
         }
         HwState::SlowedBy(holders) => {
             let brokers: Vec<BrokerId> = holders.iter().collect();
+            let names = short_names(&brokers, text);
             vec![
                 say!(text, ChartSlowedBy, brokers),
-                say!(text, ChartSlowedByShort, names = short_names(holders)),
+                say!(text, ChartSlowedByShort, names),
                 say!(text, ChartSlowed),
             ]
         }
@@ -94,56 +91,57 @@ fn hw_fact(state: &HwState, text: &Text) -> Option<Fact> {
             say!(text, SceneTooFew, n = have, min),
             say!(text, ChartInSyncCount, n = have),
         ],
-        HwState::ProducerAtStaleLeader(broker) => vec![
-            say!(text, ChartProducerAtStaleLeader, broker),
-            say!(
-                text,
-                ChartProducerAtStaleLeaderShort,
-                name = text.short_broker_name(*broker)
-            ),
-        ],
+        HwState::ProducerAtStaleLeader(broker) => {
+            let name = text.short_broker_name(*broker);
+            vec![
+                say!(text, ChartProducerAtStaleLeader, broker),
+                say!(text, ChartProducerAtStaleLeaderShort, name),
+            ]
+        }
     };
-    Some(Fact::new(Tone::Notable, wordings))
+
+    if state.is_stuck() {
+        let stuck = say!(text, ChartStuck);
+        let explained = say!(text, TimelineDetail, a = stuck.clone(), b = wordings[0]);
+        wordings.insert(0, explained);
+        wordings.push(stuck);
+    }
+    vec![Fact::notable(wordings)]
 }
 
 fn broker_facts(state: BrokerState, text: &Text) -> Vec<Fact> {
-    let notable = |word| Some(Fact::new(Tone::Notable, [word]));
+    let notable = |word| Some(Fact::notable([word]));
     let has_failed = state.trouble.is_some_and(Trouble::is_failure);
 
     let role = match state.role {
         ReplicaRole::Leader => Some(leader_fact(state.election, text)),
-        ReplicaRole::StaleLeader => {
-            let wordings = [say!(text, StoryStaleLeader), say!(text, ChartStaleLeader)];
-            Some(Fact::new(Tone::Notable, wordings))
+        ReplicaRole::StaleLeader => Some(Fact::notable([
+            say!(text, StoryStaleLeader),
+            say!(text, ChartStaleLeader),
+        ])),
+        _ if state.blocks_hw && state.is_in_isr && state.trouble.is_some() => {
+            notable(say!(text, ChartStillInIsr))
         }
-        _ if state.blocks_hw => {
-            let wordings = [say!(text, ChartBlocksHw), say!(text, ChartBlocksHwShort)];
-            Some(Fact::new(Tone::Notable, wordings))
-        }
+        _ if state.blocks_hw => Some(Fact::notable([
+            say!(text, ChartBlocksHw),
+            say!(text, ChartBlocksHwShort),
+        ])),
         _ if state.has_left_isr => notable(say!(text, ChartLeftIsr)),
         ReplicaRole::InSync if has_failed => notable(say!(text, ChartStillInIsr)),
         ReplicaRole::InSync if state.is_behind => notable(say!(text, ChartInIsr)),
-        ReplicaRole::InSync => Some(Fact::new(Tone::Usual, [say!(text, StoryInSync)])),
+        ReplicaRole::InSync => Some(Fact::usual([say!(text, StoryInSync)])),
         _ if state.has_restarted => notable(say!(text, ChartRestarted)),
         ReplicaRole::Starting | ReplicaRole::OutOfSync => notable(say!(text, StoryOutOfSync)),
         ReplicaRole::Down | ReplicaRole::Unassigned => None,
     };
-    let trouble = state.trouble.map(|trouble| {
-        let mut fact = trouble_fact(trouble, text);
-        if state.blocks_hw && state.is_in_isr {
-            let explained = say!(text, ChartButInIsr, fault = fact.in_full());
-            fact.wordings.insert(0, explained);
-        }
-        fact
-    });
-    let lack = state.lack.map(|lack| lack_fact(lack, text));
+    let trouble = state.trouble.map(|trouble| trouble_fact(trouble, text));
     let elr = state
         .is_in_elr
         .then(|| say!(text, StoryInElr))
         .and_then(notable);
 
     // Whether a broker can be elected matters more than that it is out of sync.
-    [trouble, elr, role, lack].into_iter().flatten().collect()
+    [trouble, elr, role].into_iter().flatten().collect()
 }
 
 fn trouble_fact(trouble: Trouble, text: &Text) -> Fact {
@@ -160,15 +158,16 @@ fn trouble_fact(trouble: Trouble, text: &Text) -> Fact {
         Trouble::Fault(BrokerFault::HeldLink(_)) => Some(say!(text, ChartLinkHeld)),
         _ => None,
     };
-    Fact::new(Tone::Fault, [word].into_iter().chain(short))
+    Fact::notable([word].into_iter().chain(short))
 }
 
-/// A bar that is too short to tell how the broker was elected still says that it leads.
+/// A segment that is too short to tell how the broker was elected still says that it leads.
 fn leader_fact(election: Option<ElectionKind>, text: &Text) -> Fact {
     let leader = say!(text, TimelineLeader);
     let [full, short] = match election {
-        None | Some(ElectionKind::Handover | ElectionKind::FromIsr) => {
-            return Fact::new(Tone::Usual, [leader]);
+        None => return Fact::usual([leader]),
+        Some(ElectionKind::Handover | ElectionKind::FromIsr) => {
+            return Fact::usual([say!(text, ChartNewLeader), leader]);
         }
         Some(ElectionKind::FromElr) => {
             [say!(text, ChartElrLeader), say!(text, ChartElrLeaderShort)]
@@ -178,10 +177,10 @@ fn leader_fact(election: Option<ElectionKind>, text: &Text) -> Fact {
             say!(text, ChartUncleanLeaderShort),
         ],
     };
-    Fact::new(Tone::Notable, [full, short, leader])
+    Fact::notable([full, short, leader])
 }
 
-fn lack_fact(lack: Lack, text: &Text) -> Fact {
+pub fn lack_fact(lack: Lack, text: &Text) -> Fact {
     let n = lack.records;
     let short = say!(text, ChartLacks, n);
     let full = if lack.are_all_acked {
@@ -191,9 +190,16 @@ fn lack_fact(lack: Lack, text: &Text) -> Fact {
     };
 
     if lack.is_whole_loss {
-        Fact::new(Tone::Loss, [full, short, say!(text, RowLacksShort, n)])
+        Fact::notable([full, short, say!(text, RowLacksShort, n)])
     } else {
         let full = say!(text, ChartAtElection, lack = full);
-        Fact::new(Tone::Loss, [full, say!(text, ChartLackedAtElection, n)])
+        Fact::notable([full, say!(text, ChartLackedAtElection, n)])
     }
+}
+
+pub fn drop_fact(n: u64, text: &Text) -> Fact {
+    Fact::notable([
+        say!(text, ChartDropped, n),
+        say!(text, ChartDroppedShort, n),
+    ])
 }

@@ -1,12 +1,13 @@
-//! The states of a broker's strip.
+//! The states of a broker's ribbon.
 
 use highwater_core::kafka::event::EventKind;
 use highwater_core::kafka::ids::{BrokerId, Millis};
 use highwater_summary::{BrokerFault, ClusterStatus, ElectionKind, LONG_WAIT, ReplicaRole};
 
-use super::{Fill, divide, value_at};
+use super::Fill;
 use crate::charts::lags::Lag;
-use crate::timeline::SpanKind;
+use crate::charts::periods::{divide, value_at};
+use crate::timeline::{SpanKind, Timeline};
 use crate::view::Source;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -48,11 +49,6 @@ pub struct Lack {
 }
 
 impl Trouble {
-    fn is_down(self) -> bool {
-        use Trouble::*;
-        matches!(self, ShutDown | Crashed | Fault(BrokerFault::Down))
-    }
-
     /// Whether it stops the broker's work.
     pub(super) fn is_failure(self) -> bool {
         match self {
@@ -92,13 +88,34 @@ impl BrokerState {
         let has_failed = self.trouble.is_some_and(Trouble::is_failure);
         match self.role {
             ReplicaRole::Leader if !has_failed => Fill::Leader,
-            ReplicaRole::Leader | ReplicaRole::StaleLeader => Fill::TroubledLeader,
+            ReplicaRole::Leader | ReplicaRole::StaleLeader => Fill::Blocked,
             _ if self.blocks_hw => Fill::Blocked,
             ReplicaRole::InSync if !has_failed => Fill::InSync,
             ReplicaRole::Unassigned if self.trouble.is_none() => Fill::None,
-            _ if self.trouble.is_some_and(Trouble::is_down) => Fill::Down,
             _ => Fill::Apart,
         }
+    }
+
+    pub(in crate::charts) fn is_down(self) -> bool {
+        use Trouble::*;
+        matches!(
+            self.trouble,
+            Some(ShutDown | Crashed | Fault(BrokerFault::Down))
+        )
+    }
+
+    /// Whether it has a replica, and does not act as leader.
+    pub(in crate::charts) fn is_follower(self) -> bool {
+        use ReplicaRole::*;
+        !matches!(self.role, Leader | StaleLeader | Unassigned)
+    }
+
+    /// Whether it has a new fault, was elected or has left the ISR.
+    pub(super) fn is_turning_from(self, before: BrokerState) -> bool {
+        let leads = |state: BrokerState| state.role == ReplicaRole::Leader;
+        (self.trouble.is_some() && self.trouble != before.trouble)
+            || (leads(self) && !leads(before))
+            || (before.is_in_isr && !self.is_in_isr)
     }
 }
 
@@ -156,6 +173,19 @@ pub(super) fn periods(
             state.fill() == Fill::InSync && backlogs.iter().any(|it| it.0 <= from && to <= it.1);
         state
     })
+}
+
+/// When the broker truncated lost records, and how many. One truncation can take several rounds.
+pub(super) fn truncations(timeline: &Timeline, broker: BrokerId) -> Vec<(Millis, u64)> {
+    let all = timeline.progress.lost_copies.iter();
+    let mut truncations: Vec<(Millis, u64)> = Vec::new();
+    for &(at, _, records) in all.filter(|(_, id, _)| *id == broker) {
+        match truncations.last_mut() {
+            Some((first, total)) if at.since(*first) < LONG_WAIT => *total += records,
+            _ => truncations.push((at, records)),
+        }
+    }
+    truncations
 }
 
 /// How the broker that leads from `start` on was elected, and what it lacked.

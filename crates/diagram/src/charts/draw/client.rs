@@ -1,0 +1,268 @@
+//! Draws a client's track: its bands, its words, and the dots or bars that the words leave free.
+
+use std::fmt::Write;
+use std::ops::Range;
+use std::slice;
+
+use highwater_core::kafka::ids::Millis;
+
+use super::layout::BAR_PADDING;
+use super::text::{LINE_HEIGHT, Style};
+use super::{ChartWriter, INDENT, baseline, length, rectangle, write_path};
+use crate::charts::Tracks;
+use crate::charts::client::{Caption, ClientTrack, Rank};
+use crate::charts::drawing::{Track, TrackArea};
+use crate::timeline::NoLatency;
+use crate::view::Panel;
+
+/// From this height on, the words have a line above the dots.
+const TWO_LINES: i32 = 2 * LINE_HEIGHT + 2;
+/// Closer dots merge into a line.
+const MIN_DOT_PITCH: i32 = 3;
+const MAX_DOT_SIZE: i32 = 6;
+/// The least distance between two marks of failed sends.
+const FAILURE_PITCH: i32 = 6;
+/// The marks of failed sends, as SVG path data relative to their centres.
+const FAILURE_MARKS: [(NoLatency, &str); 3] = [
+    (NoLatency::Rejected, "m-2-2h4v4h-4z"),
+    (NoLatency::NotDelivered, "m0-2.5l2.5 4.5h-5z"),
+    (NoLatency::Unknown, "m0-3l2.5 3l-2.5 3l-2.5-3z"),
+];
+
+impl Caption {
+    fn style(&self) -> Style {
+        match (self.rank, self.class) {
+            (_, "") => Style::WORD.coloured("chart-quiet"),
+            (Rank::Note, class) => Style::WORD.coloured(class),
+            (_, class) => Style::FACT.coloured(class),
+        }
+    }
+}
+
+impl ChartWriter<'_> {
+    pub(super) fn draw_client(&mut self, run: &Tracks, track: &ClientTrack, area: &TrackArea) {
+        let y = &area.y;
+        let has_bars = self.layout.has_bars();
+        let end = if self.charts.form.is_lanes() {
+            self.layout.axis.end
+        } else {
+            self.x(run.end)
+        };
+        let ground = rectangle(&(self.layout.axis.start..end), y);
+        write_path(&mut self.ground, "chart-ground", &ground);
+
+        let bands = track.bands.iter().filter(|band| self.shows(band.times));
+        let bands = bands.map(|band| self.extent(band.times)).collect();
+        self.draw_bands("chart-band", bands, y);
+        self.draw_heading(area);
+        self.draw_duplicates(track, y.start);
+
+        if has_bars {
+            return self.draw_client_bars(track, area);
+        }
+
+        let size = self.dot_size(run);
+        let losses = track.losses().filter(|times| self.shows(*times));
+        let losses = losses.map(|times| self.loss_extent(times)).collect();
+        self.draw_bands("chart-loss-band", losses, y);
+
+        let (lines, dots_y) = if length(y) >= TWO_LINES {
+            let first = baseline(y) - LINE_HEIGHT / 2 - i32::from(length(y) > TWO_LINES + 4);
+            let second = baseline(y) + LINE_HEIGHT / 2 + 1;
+            (vec![first, second], second - 3)
+        } else {
+            (vec![baseline(y) + 1], (y.start + y.end) / 2)
+        };
+        let has_note_line = lines.len() > 1;
+        let captions = track.captions.iter();
+        let captions = captions.filter(|it| it.rank != Rank::Note || has_note_line);
+        self.draw_captions(&captions.collect::<Vec<_>>(), area, &lines);
+
+        let colour = match area.track {
+            Track::Timeline(Panel::Acks) => "chart-acked",
+            _ => "chart-readable",
+        };
+        self.draw_dots(track, colour, dots_y, size);
+        self.draw_failures(track, dots_y);
+        let released = track.bands.iter().filter(|band| band.released.is_some());
+        let bars: String = released
+            .filter_map(|band| self.shown_x(band.times.1))
+            .map(|x| self.drawing.broken_line(x, y.start + 2..y.end - 2))
+            .collect();
+        self.write_path(&format!("chart-release {colour}"), &bars);
+    }
+
+    /// The bars give each wait, so only the other facts are written above them.
+    fn draw_client_bars(&mut self, track: &ClientTrack, area: &TrackArea) {
+        let Track::Timeline(panel) = area.track else {
+            return;
+        };
+        let mut top = area.y.start + BAR_PADDING;
+        let mut lines = Vec::new();
+        if self.layout.has_caption_row(panel) {
+            lines.push(baseline(&(top..top + self.layout.sizes.row)));
+            top += self.layout.sizes.row;
+        }
+
+        let captions = track.captions.iter();
+        let facts = captions.filter(|it| it.rank != Rank::Note && !it.is_prompt);
+        self.draw_captions(&facts.collect::<Vec<_>>(), area, &lines);
+        self.draw_rows(&track.rows, top);
+    }
+
+    /// Bands that touch become one, so that the path does not grow with the records.
+    fn draw_bands(&mut self, class: &str, mut extents: Vec<Range<i32>>, y: &Range<i32>) {
+        extents.dedup_by(|next, kept| {
+            let touches = next.start <= kept.end;
+            if touches {
+                kept.end = kept.end.max(next.end);
+            }
+            touches
+        });
+        let path: String = extents.iter().map(|x| rectangle(x, y)).collect();
+        self.write_path(class, &path);
+    }
+
+    /// A band of crosses holds the first and the last one whole.
+    fn loss_extent(&self, (from, to): (Millis, Millis)) -> Range<i32> {
+        (self.x(from) - INDENT).max(self.layout.axis.start - INDENT)..self.x(to) + INDENT
+    }
+
+    /// Writes `captions` on the baselines `lines`, or in the heading. If their own places leave no
+    /// room for a required one, they all move to the left.
+    fn draw_captions(&mut self, captions: &[&Caption], area: &TrackArea, lines: &[i32]) {
+        let written = self.drawing.texts.len();
+        for (is_packed, shortest) in [(false, 0), (true, 0), (true, 1)] {
+            self.drawing.texts.truncate(written);
+            let mut has_all = true;
+            for caption in captions {
+                let wordings = &caption.wordings[shortest.min(caption.wordings.len() - 1)..];
+                let wordings = if is_packed { wordings } else { &wordings[..1] };
+                has_all &= self.draw_caption(caption, wordings, area, lines, is_packed);
+            }
+            if has_all {
+                return;
+            }
+        }
+    }
+
+    /// Returns false if a required caption has no room.
+    fn draw_caption(
+        &mut self,
+        caption: &Caption,
+        wordings: &[String],
+        area: &TrackArea,
+        lines: &[i32],
+        is_packed: bool,
+    ) -> bool {
+        let style = caption.style();
+        let axis = self.layout.axis.clone();
+        let own = self.extent(caption.during);
+        let inside = own.start + INDENT..own.end - INDENT;
+        if caption.rank != Rank::Required {
+            // A note follows the bar at the end of a band, and never hides a dot.
+            let is_note = caption.rank == Rank::Note;
+            let lines = if is_note { &lines[..1] } else { lines };
+            let inside = inside.start + 2 * i32::from(is_note)..inside.end;
+            let mut lines = lines.iter();
+            lines.any(|y| self.write_within(style, &inside, *y, &caption.wordings));
+            return true;
+        }
+
+        wordings.iter().any(|wording| {
+            let one = slice::from_ref(wording);
+            let mut own_lines = lines.iter().filter(|_| !is_packed);
+            let wanted = if is_packed { axis.start } else { inside.start };
+            own_lines.any(|y| self.write_within(style, &inside, *y, one))
+                || self.write_in_heading(area, style, one)
+                || lines
+                    .iter()
+                    .any(|y| self.write_near(style, wanted, *y, wording))
+        })
+    }
+
+    /// Writes `text` in the track, as near `x` as it fits.
+    fn write_near(&mut self, style: Style, x: i32, y: i32, text: &str) -> bool {
+        let width = style.width(text);
+        let axis = &self.layout.axis;
+        let rooms = self.free_parts(style, &(axis.start + INDENT..axis.end - INDENT), y);
+        let rooms = rooms.iter().filter(|room| width <= length(room));
+        let places = rooms.map(|room| x.clamp(room.start, room.end - width));
+
+        let nearest = places.min_by_key(|left| (left - x).abs());
+        if let Some(left) = nearest {
+            self.write(style, left, y, text);
+        }
+        nearest.is_some()
+    }
+
+    /// Dots are as large as their usual distance allows.
+    fn dot_size(&self, run: &Tracks) -> i32 {
+        let Some(interval) = run.interval else {
+            return MAX_DOT_SIZE;
+        };
+        let share = interval.0 as f64 / self.charts.scale_length();
+        let pitch = (share * f64::from(length(&self.layout.axis))) as i32;
+        (pitch - 1).clamp(MIN_DOT_PITCH, MAX_DOT_SIZE)
+    }
+
+    /// The x of a mark at `at`, unless it is beyond the axis or a text is there.
+    fn free_x(&self, at: Millis, y: i32) -> Option<i32> {
+        let reach = MAX_DOT_SIZE / 2 + 1;
+        let x = self.shown_x(at)?;
+        self.is_free(&(x - reach..x + reach), &(y - 2..y + 2))
+            .then_some(x)
+    }
+
+    fn draw_dots(&mut self, track: &ClientTrack, colour: &str, y: i32, size: i32) {
+        let places = |is_lost: bool| -> Vec<i32> {
+            let dots = track.dots.iter().filter(|dot| dot.is_lost == is_lost);
+            dots.filter_map(|dot| self.free_x(dot.at, y)).collect()
+        };
+        let (dots, mut crosses) = (places(false), places(true));
+
+        // A stroke with round ends is a dot if it has no length.
+        let mut path = String::new();
+        for close in dots.chunk_by(|a, b| b - a < MIN_DOT_PITCH) {
+            let _ = write!(path, "M{} {y}H{}.01", close[0], close[close.len() - 1]);
+        }
+        if !path.is_empty() {
+            let _ = write!(
+                self.drawing.shapes,
+                r#"<path class="chart-dots {colour}" stroke-width="{size}" d="{path}"/>"#
+            );
+        }
+
+        crosses.dedup_by(|next, kept| *next - *kept <= size);
+        let arm = (size + 1) / 2;
+        let (top, side) = (y - arm, 2 * arm);
+        let cross = |x: &i32| format!("M{} {top}l{side} {side}m0-{side}l-{side} {side}", x - arm);
+        let path: String = crosses.iter().map(cross).collect();
+        self.write_path("chart-crosses", &path);
+    }
+
+    fn draw_failures(&mut self, track: &ClientTrack, y: i32) {
+        let mut path = String::new();
+        let mut free_from = i32::MIN;
+        for &(at, why) in &track.failures {
+            if let Some((_, shape)) = FAILURE_MARKS.iter().find(|(own, _)| *own == why)
+                && let Some(x) = self.free_x(at, y)
+                && x >= free_from
+            {
+                let _ = write!(path, "M{x} {y}{shape}");
+                free_from = x + FAILURE_PITCH;
+            }
+        }
+        self.write_path("chart-warning", &path);
+    }
+
+    /// A triangle on the track's upper edge points at each duplicate.
+    fn draw_duplicates(&mut self, track: &ClientTrack, top: i32) {
+        let times = track.duplicates.iter().flat_map(|bar| &bar.intervals);
+        let mut places: Vec<i32> = times.map(|(at, _)| self.x(*at)).collect();
+        places.dedup();
+        let triangle = |x: &i32| format!("M{x} {}h-4l4 5l4-5z", top - 2);
+        let path: String = places.iter().map(triangle).collect();
+        self.write_path("chart-instant", &path);
+    }
+}

@@ -1,0 +1,211 @@
+//! Draws the ribbons: their segments, and the words that fit them.
+
+use std::ops::Range;
+
+use highwater_core::kafka::ids::Millis;
+
+use super::layout::{RIBBON_GAP, SPACE};
+use super::text::Style;
+use super::{ChartWriter, INDENT, baseline, rectangle};
+use crate::charts::drawing::TrackArea;
+use crate::charts::ribbons::{Fact, Fill, Ribbon, Segment};
+use crate::charts::{BROKER_COLOUR_COUNT, Tracks};
+
+/// A narrower segment is left out or, if it must be seen, widened.
+const MIN_SEGMENT_WIDTH: i32 = 3;
+/// The distance between a state's words and those in red after them.
+const LOSS_GAP: i32 = 8;
+const BROKER_CLASSES: [&str; BROKER_COLOUR_COUNT] = [
+    "chart-broker-1",
+    "chart-broker-2",
+    "chart-broker-3",
+    "chart-broker-4",
+    "chart-broker-5",
+    "chart-broker-6",
+];
+
+/// Adjacent segments that are drawn as one, because they look alike or those between them are too
+/// narrow.
+struct Placed<'a> {
+    segment: &'a Segment,
+    x: Range<i32>,
+}
+
+impl Placed<'_> {
+    fn fill(&self) -> Fill {
+        self.segment.state.fill()
+    }
+
+    fn is_dark(&self) -> bool {
+        self.fill() == Fill::Leader
+    }
+
+    fn room(&self) -> Range<i32> {
+        self.x.start + INDENT..self.x.end - INDENT
+    }
+
+    fn style(&self) -> Style {
+        match self.fill() {
+            Fill::Leader => Style::NAME.coloured("chart-on-leader"),
+            _ if self.segment.is_usual() => Style::WORD.coloured("chart-readable"),
+            _ => Style::NAME,
+        }
+    }
+
+    /// The ways to word the segment, from all its facts in full down to the first in short.
+    fn phrases(&self) -> Vec<String> {
+        let facts = &self.segment.facts;
+        let mut phrases = Vec::new();
+        for count in (2..=facts.len()).rev() {
+            let full: Vec<&str> = facts[..count].iter().map(Fact::in_full).collect();
+            phrases.push(full.join(" · "));
+        }
+        phrases.extend(facts.iter().take(1).flat_map(|it| it.wordings.clone()));
+        phrases
+    }
+}
+
+pub(super) fn colour_of(ribbon_colour: Option<usize>) -> &'static str {
+    ribbon_colour.map_or("chart-readable", |index| BROKER_CLASSES[index])
+}
+
+impl<'a> ChartWriter<'a> {
+    pub(super) fn draw_brokers(&mut self, run: &'a Tracks, area: &TrackArea) {
+        let height = self.layout.sizes.ribbon;
+        for (index, ribbon) in (0..).zip(&run.brokers) {
+            let top = area.y.start + index * (height + RIBBON_GAP);
+            self.draw_ribbon(run, ribbon, top..top + height);
+        }
+        self.draw_heading(area);
+    }
+
+    pub(super) fn draw_ribbon(&mut self, run: &Tracks, ribbon: &'a Ribbon, y: Range<i32>) {
+        let names = self.layout.names_left..self.layout.axis.start - SPACE;
+        let style = Style::NAME.coloured(colour_of(ribbon.colour));
+        let name = [self.layout.name_of(ribbon), &ribbon.short_name];
+        self.write_right_aligned(style, &names, baseline(&y), &name);
+
+        let mut placed = self.place_segments(ribbon);
+        for (fill, class) in [
+            (Fill::Leader, "chart-leader"),
+            (Fill::InSync, "chart-in-sync"),
+            (Fill::Blocked, "chart-blocked"),
+            (Fill::Apart, "chart-apart"),
+        ] {
+            let own = placed.iter().filter(|it| it.fill() == fill);
+            let path: String = own
+                .map(|it| rectangle(&(it.x.start..it.x.end - 1), &y))
+                .collect();
+            self.write_path(class, &path);
+        }
+
+        // Words run on across a change of colour, such as when a stall begins to block the HW.
+        placed.dedup_by(|next, kept| {
+            let is_alike =
+                next.segment.facts == kept.segment.facts && next.is_dark() == kept.is_dark();
+            if is_alike {
+                kept.x.end = next.x.end;
+            }
+            is_alike
+        });
+        for (at, loss) in &ribbon.losses {
+            self.draw_loss(&placed, *at, loss, baseline(&y));
+        }
+        self.draw_states(&placed, baseline(&y));
+        self.draw_upcoming(run, ribbon, &y);
+    }
+
+    /// Places a ribbon's segments side by side, so that each is wide enough to be seen.
+    fn place_segments(&self, ribbon: &'a Ribbon) -> Vec<Placed<'a>> {
+        let mut placed: Vec<Placed<'a>> = Vec::new();
+        let mut reached = self.layout.axis.start;
+        let mut is_due = false;
+        for (index, segment) in ribbon.segments.iter().enumerate() {
+            // A failure that goes on is seen in its later segments.
+            let failure = segment.state.failure();
+            let next = ribbon.segments.get(index + 1);
+            let goes_on = failure.is_some() && next.is_some_and(|it| it.state.failure() == failure);
+            is_due |= segment.must_show_after(ribbon.segments[..index].last());
+            let must_show = is_due && !goes_on;
+            is_due &= goes_on;
+            if !self.shows((segment.from, segment.to)) {
+                continue;
+            }
+
+            let mut end = self.x(segment.to);
+            if must_show {
+                end = end.max(reached + MIN_SEGMENT_WIDTH);
+            }
+            let looks_alike = |last: &&mut Placed<'_>| {
+                last.fill() == segment.state.fill() && last.segment.facts == segment.facts
+            };
+            if let Some(last) = placed.last_mut().filter(looks_alike) {
+                last.x.end = end.max(reached);
+            } else if end - reached >= MIN_SEGMENT_WIDTH {
+                let x = reached..end;
+                placed.push(Placed { segment, x });
+            } else {
+                continue;
+            }
+            reached = reached.max(end);
+            is_due = false;
+        }
+        placed
+    }
+
+    /// Words each segment. If all that share a main fact are too narrow, they share its word.
+    fn draw_states(&mut self, placed: &[Placed<'_>], y: i32) {
+        let shares_main = |a: &Placed<'_>, b: &Placed<'_>| {
+            a.segment.facts.first() == b.segment.facts.first() && a.is_dark() == b.is_dark()
+        };
+        for group in placed.chunk_by(shares_main) {
+            let mut is_worded = false;
+            for own in group {
+                is_worded |= self.write_from_start(own.style(), own.room(), y, &own.phrases());
+            }
+
+            if !is_worded && let Some(main) = group[0].segment.facts.first() {
+                let room = group[0].room().start..group[group.len() - 1].room().end;
+                self.write_from_start(group[0].style(), room, y, &main.wordings);
+            }
+        }
+    }
+
+    fn write_from_start(&mut self, style: Style, x: Range<i32>, y: i32, words: &[String]) -> bool {
+        let rooms = self.free_parts(style, &x, y);
+        let first = rooms.first().filter(|room| room.start == x.start);
+        first.is_some_and(|room| self.write_within(style, room, y, words))
+    }
+
+    /// Writes a loss in red where it happens, and leaves the longest possible room for the state
+    /// before it.
+    fn draw_loss(&mut self, placed: &[Placed<'_>], at: Millis, loss: &Fact, y: i32) {
+        let Some(x) = self.shown_x(at) else { return };
+        let Some(own) = placed.iter().find(|it| x + MIN_SEGMENT_WIDTH < it.x.end) else {
+            return self.draw_loss_after(placed, loss, y);
+        };
+        let style = Style::NAME.coloured(if own.is_dark() {
+            "chart-loss-on-leader"
+        } else {
+            "chart-loss"
+        });
+
+        let room = own.room();
+        let phrases = own.phrases().into_iter();
+        let indents = phrases.map(|it| own.style().width(&it) + LOSS_GAP);
+        let has_fitted = indents.chain([0]).any(|indent| {
+            let left = (room.start + indent).max(x + INDENT);
+            self.write_within(style, &(left..room.end), y, &loss.wordings)
+        });
+        if !has_fitted && own.x == placed[placed.len() - 1].x {
+            self.draw_loss_after(placed, loss, y);
+        }
+    }
+
+    /// Live play names a loss at once, in the empty part after the present.
+    fn draw_loss_after(&mut self, placed: &[Placed<'_>], loss: &Fact, y: i32) {
+        let end = placed.last().map_or(0, |it| it.x.end);
+        let rest = end + INDENT..self.layout.axis.end;
+        self.write_within(Style::NAME.coloured("chart-loss"), &rest, y, &loss.wordings);
+    }
+}
