@@ -34,7 +34,7 @@ pub struct ClientTrack {
     /// When a resent batch was appended again. Only the producer has any.
     pub(super) duplicates: Vec<LabelledBar>,
     /// A bar for each send, or a placeholder. Empty if there are too many sends.
-    pub(super) rows: Vec<LabelledBar>,
+    pub rows: Vec<LabelledBar>,
     pub(super) passages: Vec<Passage>,
     pub(super) acks: Acks,
 }

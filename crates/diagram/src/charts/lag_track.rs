@@ -22,7 +22,7 @@ pub struct LagTrack {
     /// The remarks about the usual lag, and about a lag that stays flat in an outage.
     pub(super) notes: Vec<LagNote>,
     /// A bar for each follower's lags, or a placeholder. Empty if there are too many sends.
-    pub(super) rows: Vec<LabelledBar>,
+    pub rows: Vec<LabelledBar>,
 }
 
 /// One broker's line and area in the plot.
