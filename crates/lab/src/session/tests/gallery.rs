@@ -104,6 +104,29 @@ fn both_runs(session: &Session) -> [&RunResult; 2] {
 }
 
 #[test]
+fn followers_learn_the_hw_from_the_response_to_their_next_fetch() {
+    let session = open_figure("followers-learn-the-hw-late", &["0", "13", "500"]);
+    let result = session.result();
+    let fetch_wait = result.script.get("replica.fetch.wait.max.ms");
+    assert_eq!(fetch_wait.as_deref(), Some("500"));
+
+    // Every broker has m1 before any HW moves.
+    for log in logs_at(result, 13) {
+        assert_eq!((log.leo().0, log.hw().0), (1, 0));
+    }
+
+    // The leader holds the fetches of 13 ms, and its responses take 1 ms to arrive.
+    let events = result.run.events.iter();
+    let hw_changes: Vec<_> = events
+        .filter_map(|event| match event.kind {
+            EventKind::HwChanged { broker, to, .. } => Some((event.at.0, broker.0, to.0)),
+            _ => None,
+        })
+        .collect();
+    assert_eq!(hw_changes, [(13, 1, 1), (514, 2, 1), (514, 3, 1)]);
+}
+
+#[test]
 fn the_follower_400_behind_holds_the_hw_until_its_time_is_up() {
     let session = open_figure(
         "400-behind",
