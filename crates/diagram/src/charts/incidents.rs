@@ -19,6 +19,8 @@ use crate::view::Source;
 const MAX_SEPARATE_LABELS: usize = 3;
 /// The CSS class of a bar that shows a problem for clients, such as an outage or a rejected send.
 pub const WARNING_CLASS: &str = "chart-warning";
+/// The CSS class of lost records, and of an outage that never ends.
+pub const LOSS_CLASS: &str = "chart-loss";
 /// The CSS class of an incident without a duration, such as a change of the ISR.
 pub const INSTANT_CLASS: &str = "chart-instant";
 

@@ -5,7 +5,7 @@ use highwater_i18n::answer::describe_delay;
 use highwater_i18n::{Text, say};
 use highwater_summary::{ClientDelay, LONG_WAIT, Service};
 
-use super::incidents::WARNING_CLASS;
+use super::incidents::{LOSS_CLASS, WARNING_CLASS};
 use super::passages::{Passage, initial_waits};
 use super::periods::Times;
 use super::waits::missing_latency_label;
@@ -192,7 +192,7 @@ impl Label {
     /// The CSS class of its colour, which is empty if nothing is wrong.
     pub(super) fn class(self) -> &'static str {
         match self {
-            Label::Lost { .. } | Label::Problem(RecordProblem::InitialLost, _) => "chart-loss",
+            Label::Lost { .. } | Label::Problem(RecordProblem::InitialLost, _) => LOSS_CLASS,
             Label::Prompt(..) | Label::Initial(..) => "",
             _ => WARNING_CLASS,
         }

@@ -5,7 +5,7 @@ use highwater_summary::answer::Period;
 use highwater_summary::{Service, ServiceOutage};
 
 use super::Scope;
-use super::incidents::{LabelledBar, Occurrence, WARNING_CLASS};
+use super::incidents::{LOSS_CLASS, LabelledBar, Occurrence, WARNING_CLASS};
 use crate::steps::labels::duration;
 use crate::view::Source;
 
@@ -71,7 +71,7 @@ pub(super) fn outage_bars(
     if let Some((bar, outage)) = bars.last_mut().zip(outages.last()) {
         bar.is_open = outage.period.end.is_none();
         if outage.endless {
-            bar.class = "chart-loss";
+            bar.class = LOSS_CLASS;
         }
     }
     bars

@@ -50,18 +50,18 @@ pub enum State {
     Broker(BrokerState),
 }
 
-/// The colour of a segment.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+/// The colour of a segment, from the faintest to the strongest.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Fill {
     /// A broker that has no replica.
     None,
-    Leader,
+    /// A broker that is down or out of sync, and delays nobody.
+    Apart,
     /// A follower in sync, or a HW that nothing holds back.
     InSync,
     /// A HW that is held back, a follower that does that, or a leader in trouble.
     Blocked,
-    /// A broker that is down or out of sync, and delays nobody.
-    Apart,
+    Leader,
 }
 
 impl State {

@@ -6,7 +6,7 @@ use highwater_core::kafka::ids::{Millis, Offset};
 use highwater_i18n::{Text, say};
 use highwater_summary::Service;
 
-use super::incidents::{LabelledBar, Occurrence, WARNING_CLASS};
+use super::incidents::{LOSS_CLASS, LabelledBar, Occurrence, WARNING_CLASS};
 use super::passages::{Passage, initial_waits};
 use super::waits::Wait;
 use super::{Form, Scope};
@@ -57,7 +57,7 @@ fn send_row(
         b = wait.label(service, form, text)
     );
     let (label, class) = match (wait.failure, service) {
-        _ if send.loss.is_some() => (say!(text, ChartThenLost, value = label), "chart-loss"),
+        _ if send.loss.is_some() => (say!(text, ChartThenLost, value = label), LOSS_CLASS),
         (Some(_), _) => (label, WARNING_CLASS),
         (None, Service::Writes) => (label, "chart-acked"),
         (None, _) => (label, "chart-readable"),

@@ -6,7 +6,7 @@ use highwater_i18n::Text;
 use test_harness::random;
 
 use super::*;
-use crate::charts::Charts;
+use crate::charts::{Charts, Frame};
 use crate::side::Side;
 use crate::steps::Steps;
 use crate::view::{Source, TimelineOptions};
@@ -226,7 +226,12 @@ fn durations_match_the_events() {
             }
         }
         let (_, charts) = views(&[&run], None);
-        assert!(charts.svg(Side::A, 360).markup.contains("Follower HW lag"));
+        assert!(
+            charts
+                .svg(Frame::of_width(360))
+                .markup()
+                .contains("Follower HW lag")
+        );
     }
     assert!(
         checked > test_sample::floor(100),
@@ -353,7 +358,11 @@ fn charts_show_that_acks_1_spares_only_the_producer() {
         None,
     )
     .1;
-    let [all, one] = Side::BOTH.map(|side| charts.describe(side).replace('\u{a0}', " "));
+    let [all, one] = Side::BOTH.map(|side| {
+        charts
+            .describe(Some(side), &Text::english())
+            .replace('\u{a0}', " ")
+    });
     assert!(all.contains("ISR shrinks to {1, 2}"), "{all}");
     assert!(
         all.contains("Broker 3: holds the HW back for 10.7 s"),
@@ -365,23 +374,13 @@ fn charts_show_that_acks_1_spares_only_the_producer() {
         one.contains("Consumer visibility: waited up to 10.7 s"),
         "{one}"
     );
-    assert_eq!(
-        charts.svg(Side::A, 440).height,
-        charts.svg(Side::B, 440).height
-    );
-}
-
-#[test]
-fn charts_show_a_stop_that_begins_after_the_runs_end() {
-    let script =
-        "set kafka.version=2.7\nset metadata.latency=30ms\nthen config min.insync.replicas=4";
-    let drawing = views(&[&run(script)], None).1.svg(Side::A, 600);
-    assert!(drawing.markup.contains("writes stay stopped"));
 }
 
 #[test]
 fn charts_name_incidents_and_the_records_that_have_no_value() {
-    let summary = views(&[&run(FOUR_TOGGLES)], None).1.describe(Side::A);
+    let summary = views(&[&run(FOUR_TOGGLES)], None)
+        .1
+        .describe(None, &Text::english());
     for fact in [
         "Broker 2 shuts down",
         "Broker 1: crashed",
@@ -394,39 +393,9 @@ fn charts_name_incidents_and_the_records_that_have_no_value() {
 }
 
 #[test]
-fn charts_label_each_of_a_few_sends() {
-    let drawing = views(&[&run(FOUR_TOGGLES)], None).1.svg(Side::A, 600);
-    let markup = drawing.markup.replace('\u{a0}', " ");
-    for row in [
-        "m1: 4 ms<",
-        "m2: 4 ms, then lost",
-        "m3: rejected",
-        "Broker 3: HW 11 ms late",
-    ] {
-        assert!(markup.contains(row), "{row}: {markup}");
-    }
-    assert_eq!(drawing.plots.len(), 3);
-    let empty = views(&[&run("at 1s check")], None)
-        .1
-        .svg(Side::A, 600)
-        .markup;
-    assert!(empty.contains("no record sent") && empty.contains("no follower"));
-}
-
-#[test]
-fn charts_shade_only_outages() {
-    let markup = |script| views(&[&run(script)], None).1.svg(Side::A, 600).markup;
-    let handover = markup("at 0ms produce\nat 1s stop 1\nat 5s produce");
-    assert!(!handover.contains("chart-band"), "{handover}");
-    let crash = markup(FOUR_TOGGLES);
-    // Writes and reads each have a band, and its sample in the legend.
-    assert_eq!(crash.matches("chart-band").count(), 4, "{crash}");
-}
-
-#[test]
 fn charts_mark_both_leaving_and_rejoining_the_isr() {
     let run = run(include_str!("../../../../scenarios/stalled-follower.hw"));
-    let summary = views(&[&run], None).1.describe(Side::A);
+    let summary = views(&[&run], None).1.describe(None, &Text::english());
     for change in ["ISR shrinks to {1, 2}", "ISR grows to {1, 2, 3}"] {
         assert!(summary.contains(change), "{summary}");
     }
@@ -437,7 +406,7 @@ fn charts_show_a_duplicate_and_each_followers_lag() {
     let run = run(include_str!("../../../../scenarios/input-lost-response.hw"));
     let summary = views(&[&run], None)
         .1
-        .describe(Side::A)
+        .describe(None, &Text::english())
         .replace('\u{a0}', " ");
     assert!(summary.contains("appended again"), "{summary}");
     assert!(
@@ -476,7 +445,9 @@ fn a_replaced_leader_stops_leading() {
 fn charts_account_for_the_whole_time_from_a_shutdown_to_the_restart() {
     let script = include_str!("../../../../scenarios/crash-or-shutdown.hw");
     let charts = views(&[&run(script)], None).1;
-    let words = charts.describe(Side::A).replace('\u{a0}', " ");
+    let words = charts
+        .describe(None, &Text::english())
+        .replace('\u{a0}', " ");
     let expected = "Broker 1: shutting down for 2.9 s; Broker 1: down for 2.1 s";
     assert!(words.contains(expected), "{words}");
 }
@@ -485,7 +456,7 @@ fn chart_words(script: &str) -> String {
     let run = run(&script.replace(" / ", "\n"));
     views(&[&run], None)
         .1
-        .describe(Side::A)
+        .describe(None, &Text::english())
         .replace('\u{a0}', " ")
 }
 
@@ -499,7 +470,7 @@ fn charts_show_a_stop_that_is_no_outage_of_the_partition() {
 #[test]
 fn charts_do_not_reveal_a_stop_that_a_question_hides() {
     let run = run(FOUR_TOGGLES);
-    let words = |until| views(&[&run], until).1.describe(Side::A);
+    let words = |until| views(&[&run], until).1.describe(None, &Text::english());
     assert!(words(None).contains("writes stop"));
     assert!(!words(Some(Instant::end_of(Millis(5_000)))).contains("writes"));
 }

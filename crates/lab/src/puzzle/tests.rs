@@ -2,7 +2,7 @@ use highwater_core::kafka::ids::{BrokerId, Millis};
 use highwater_core::kafka::settings::Acks;
 use highwater_core::sim::RecordVerdict;
 use highwater_core::sim::matrix::combinations;
-use highwater_diagram::side::Side;
+use highwater_diagram::charts::Frame;
 use highwater_i18n::every_language;
 use highwater_i18n::impact::duration;
 use highwater_summary::ElectionKind;
@@ -348,21 +348,7 @@ fn the_charts_are_those_of_the_lab() {
             charts(&english, &run),
             views::charts(&english, &lab, Parts::ALL),
         ]
-        .map(|charts| charts.svg_within(Side::A, 960, 280).markup);
+        .map(|charts| charts.svg(Frame::of_width(960)));
         assert_eq!(own, labs, "{}", values(&run));
-    }
-}
-
-#[test]
-fn the_charts_fill_a_given_height() {
-    let charts = charts(&Text::english(), &Puzzle::default().start);
-    for width in [350, 900] {
-        for height in (420..800).step_by(37) {
-            let drawn = charts.svg_within(Side::A, width, height).height;
-            assert!(
-                (height * 4 / 5..=height).contains(&drawn),
-                "{width}×{height}: {drawn}"
-            );
-        }
     }
 }

@@ -1,6 +1,7 @@
 //! The lanes under a step's cluster.
 
 use highwater_core::sim::Instant;
+use highwater_diagram::charts::Frame;
 use highwater_diagram::side::Side;
 use highwater_diagram::view::Panel;
 use highwater_i18n::Text;
@@ -12,7 +13,9 @@ use super::{PAGES, lesson, lessons, prose};
 fn finished_labels(step: &Step, side: Side) -> String {
     let lanes = step.clip.lanes.as_ref().unwrap();
     let charts = lanes.finished(&step.clip.session(true), &Text::english());
-    charts.describe(side).replace('\u{a0}', " ")
+    charts
+        .describe(Some(side), &Text::english())
+        .replace('\u{a0}', " ")
 }
 
 #[test]
@@ -93,17 +96,21 @@ fn the_lanes_of_an_open_question_end_at_it_and_have_no_scale() {
             open.bar_edges().iter().all(|at| *at <= pause.at),
             "{heading}"
         );
-        let [before, after] = [&open, &finished].map(|it| (it.describe(Side::A), it.bar_edges()));
+        let [before, after] =
+            [&open, &finished].map(|it| (it.describe(Some(Side::A), &text), it.bar_edges()));
         assert_ne!(before, after, "{heading}");
         assert!(
-            finished.svg(Side::A, 600).markup.contains("chart-time"),
+            finished
+                .svg(Frame::of_width(600))
+                .markup()
+                .contains("chart-time"),
             "{heading}"
         );
         assert!(
             !open
                 .without_scale()
-                .svg(Side::A, 600)
-                .markup
+                .svg(Frame::of_width(600))
+                .markup()
                 .contains("chart-time"),
             "{heading}"
         );

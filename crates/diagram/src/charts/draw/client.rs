@@ -11,7 +11,8 @@ use super::text::{LINE_HEIGHT, Style};
 use super::{ChartWriter, INDENT, baseline, length, rectangle, write_path};
 use crate::charts::Tracks;
 use crate::charts::client::{Caption, ClientTrack, Rank};
-use crate::charts::drawing::{Track, TrackArea};
+use crate::charts::drawing::{Track, TrackArea, gaps};
+use crate::charts::incidents::LOSS_CLASS;
 use crate::timeline::NoLatency;
 use crate::view::Panel;
 
@@ -156,7 +157,6 @@ impl ChartWriter<'_> {
         is_packed: bool,
     ) -> bool {
         let style = caption.style();
-        let axis = self.layout.axis.clone();
         let own = self.extent(caption.during);
         let inside = own.start + INDENT..own.end - INDENT;
         if caption.rank != Rank::Required {
@@ -172,21 +172,33 @@ impl ChartWriter<'_> {
         wordings.iter().any(|wording| {
             let one = slice::from_ref(wording);
             let mut own_lines = lines.iter().filter(|_| !is_packed);
-            let wanted = if is_packed { axis.start } else { inside.start };
             own_lines.any(|y| self.write_within(style, &inside, *y, one))
                 || self.write_in_heading(area, style, one)
                 || lines
                     .iter()
-                    .any(|y| self.write_near(style, wanted, *y, wording))
+                    .any(|y| self.write_near(caption, wording, *y, is_packed))
         })
     }
 
-    /// Writes `text` in the track, as near `x` as it fits.
-    fn write_near(&mut self, style: Style, x: i32, y: i32, text: &str) -> bool {
+    /// Writes `text` in the track, as near its period as it fits, or else as far left. It never
+    /// hides the few crosses that it is about.
+    fn write_near(&mut self, caption: &Caption, text: &str, y: i32, is_packed: bool) -> bool {
+        let style = caption.style();
         let width = style.width(text);
-        let axis = &self.layout.axis;
-        let rooms = self.free_parts(style, &(axis.start + INDENT..axis.end - INDENT), y);
-        let rooms = rooms.iter().filter(|room| width <= length(room));
+        let axis = self.layout.axis.start + INDENT..self.layout.axis.end - INDENT;
+        let own = self.extent(caption.during);
+        let x = if is_packed {
+            axis.start
+        } else {
+            own.start + INDENT
+        };
+
+        let crosses = (caption.class == LOSS_CLASS && !is_packed).then_some(own);
+        let sides = gaps(axis, crosses.into_iter(), 2 * INDENT);
+        let rooms = sides
+            .iter()
+            .flat_map(|side| self.free_parts(style, side, y));
+        let rooms = rooms.filter(|room| width <= length(room));
         let places = rooms.map(|room| x.clamp(room.start, room.end - width));
 
         let nearest = places.min_by_key(|left| (left - x).abs());
@@ -208,7 +220,7 @@ impl ChartWriter<'_> {
 
     /// The x of a mark at `at`, unless it is beyond the axis or a text is there.
     fn free_x(&self, at: Millis, y: i32) -> Option<i32> {
-        let reach = MAX_DOT_SIZE / 2 + 1;
+        let reach = MAX_DOT_SIZE;
         let x = self.shown_x(at)?;
         self.is_free(&(x - reach..x + reach), &(y - 2..y + 2))
             .then_some(x)

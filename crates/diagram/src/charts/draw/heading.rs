@@ -25,7 +25,7 @@ pub struct Words {
     /// The top of the plot's scale, with `{n}` for the number, which held axes can change.
     pub(super) scale: String,
     /// Each abbreviation in the ribbons, and its explanation.
-    terms: [(&'static str, String); 2],
+    terms: [(&'static str, String); 3],
 }
 
 impl Words {
@@ -48,12 +48,14 @@ impl Words {
             terms: [
                 ("ISR", say!(text, StoryKeyIsr)),
                 ("ELR", say!(text, StoryKeyElr)),
+                ("HW", say!(text, ChartKeyHw)),
             ],
         }
     }
 
-    pub(super) fn has_term(&self, words: &str) -> bool {
-        self.terms.iter().any(|(term, _)| words.contains(term))
+    /// The abbreviations to explain. The plot's long key spells out HW itself.
+    pub(super) fn terms(&self, has_long_key: bool) -> &[(&'static str, String)] {
+        &self.terms[..self.terms.len() - usize::from(has_long_key)]
     }
 
     /// The room that the title and the key of a track of bars take in a line.
@@ -177,7 +179,7 @@ impl ChartWriter<'_> {
         }
         let y = self.drawing.axis_y() + AXIS_HEIGHT + 12;
         let mut left = self.layout.names_left;
-        for (term, explanation) in &self.charts.words.terms {
+        for (term, explanation) in self.charts.words.terms(self.layout.has_long_names) {
             let mut texts = self.drawing.texts.iter();
             if texts.any(|text| text.markup.contains(term)) {
                 let x = left.max(self.layout.axis.start)..self.layout.width;

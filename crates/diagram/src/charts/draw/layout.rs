@@ -263,10 +263,13 @@ impl<'a> Layout<'a> {
     /// Frames of live play share their layout, so they always keep the line for the terms.
     fn needs_terms(&self) -> bool {
         let charts = self.charts;
-        let ribbons = charts.runs.iter().flat_map(|run| &run.brokers);
-        let facts = ribbons.flat_map(|it| &it.segments).flat_map(|it| &it.facts);
-        let mut words = facts.map(|fact| fact.in_full());
-        charts.form.is_live() || words.any(|word| charts.words.has_term(word))
+        let terms = charts.words.terms(self.has_long_names);
+        let ribbons = charts.runs.iter().flat_map(|run| run.ribbons());
+        let mut words = ribbons.flat_map(|ribbon| {
+            let facts = ribbon.segments.iter().flat_map(|it| &it.facts);
+            facts.map(|it| it.in_full()).chain([self.name_of(ribbon)])
+        });
+        charts.form.is_live() || words.any(|word| terms.iter().any(|it| word.contains(it.0)))
     }
 
     /// The areas of the tracks at `sizes`, and the height of the drawing.

@@ -16,8 +16,8 @@ const SLOPES_PER_AXIS: u64 = 25;
 pub(super) struct Outline(Vec<(Tenths, Tenths)>);
 
 impl ChartWriter<'_> {
-    /// Follows `heights` from `from` to `to`, as far as the axis shows them. Steady rises become a
-    /// slope, and any other change a step.
+    /// Follows `heights` from `from` to `to`, as far as the axis shows them. Steady rises under
+    /// traffic become a slope, and any other change a step.
     pub(super) fn outline(
         &self,
         heights: impl Iterator<Item = (Millis, Tenths)>,
@@ -28,8 +28,11 @@ impl ChartWriter<'_> {
         if to < from {
             return Outline(Vec::new());
         }
-        let longest_slope =
-            LONG_WAIT.min(Millis(self.charts.scale_length() as u64 / SLOPES_PER_AXIS));
+        let longest_slope = if self.charts.allows_bars() {
+            Millis(0)
+        } else {
+            LONG_WAIT.min(Millis(self.charts.scale_length() as u64 / SLOPES_PER_AXIS))
+        };
         let axis = &self.layout.axis;
         let width = f64::from(px(length(axis)));
         let x = |at| px(axis.start) + (self.charts.fraction(at) * width).round() as Tenths;

@@ -8,6 +8,7 @@ use super::layout::{RIBBON_GAP, SPACE};
 use super::text::Style;
 use super::{ChartWriter, INDENT, baseline, rectangle};
 use crate::charts::drawing::TrackArea;
+use crate::charts::incidents::LOSS_CLASS;
 use crate::charts::ribbons::{Fact, Fill, Ribbon, Segment};
 use crate::charts::{BROKER_COLOUR_COUNT, Tracks};
 
@@ -24,20 +25,17 @@ const BROKER_CLASSES: [&str; BROKER_COLOUR_COUNT] = [
     "chart-broker-6",
 ];
 
-/// Adjacent segments that are drawn as one, because they look alike or those between them are too
+/// Adjacent segments that are drawn as one, because they say the same or those between them are too
 /// narrow.
 struct Placed<'a> {
     segment: &'a Segment,
+    fill: Fill,
     x: Range<i32>,
 }
 
 impl Placed<'_> {
-    fn fill(&self) -> Fill {
-        self.segment.state.fill()
-    }
-
     fn is_dark(&self) -> bool {
-        self.fill() == Fill::Leader
+        self.fill == Fill::Leader
     }
 
     fn room(&self) -> Range<i32> {
@@ -45,7 +43,7 @@ impl Placed<'_> {
     }
 
     fn style(&self) -> Style {
-        match self.fill() {
+        match self.fill {
             Fill::Leader => Style::NAME.coloured("chart-on-leader"),
             _ if self.segment.is_usual() => Style::WORD.coloured("chart-readable"),
             _ => Style::NAME,
@@ -85,29 +83,20 @@ impl<'a> ChartWriter<'a> {
         let name = [self.layout.name_of(ribbon), &ribbon.short_name];
         self.write_right_aligned(style, &names, baseline(&y), &name);
 
-        let mut placed = self.place_segments(ribbon);
+        let placed = self.place_segments(ribbon);
         for (fill, class) in [
             (Fill::Leader, "chart-leader"),
             (Fill::InSync, "chart-in-sync"),
             (Fill::Blocked, "chart-blocked"),
             (Fill::Apart, "chart-apart"),
         ] {
-            let own = placed.iter().filter(|it| it.fill() == fill);
+            let own = placed.iter().filter(|it| it.fill == fill);
             let path: String = own
                 .map(|it| rectangle(&(it.x.start..it.x.end - 1), &y))
                 .collect();
             self.write_path(class, &path);
         }
 
-        // Words run on across a change of colour, such as when a stall begins to block the HW.
-        placed.dedup_by(|next, kept| {
-            let is_alike =
-                next.segment.facts == kept.segment.facts && next.is_dark() == kept.is_dark();
-            if is_alike {
-                kept.x.end = next.x.end;
-            }
-            is_alike
-        });
         for (at, loss) in &ribbon.losses {
             self.draw_loss(&placed, *at, loss, baseline(&y));
         }
@@ -136,14 +125,15 @@ impl<'a> ChartWriter<'a> {
             if must_show {
                 end = end.max(reached + MIN_SEGMENT_WIDTH);
             }
-            let looks_alike = |last: &&mut Placed<'_>| {
-                last.fill() == segment.state.fill() && last.segment.facts == segment.facts
-            };
-            if let Some(last) = placed.last_mut().filter(looks_alike) {
+            let fill = segment.state.fill();
+            let says_the_same = |last: &&mut Placed<'_>| last.segment.facts == segment.facts;
+            if let Some(last) = placed.last_mut().filter(says_the_same) {
                 last.x.end = end.max(reached);
+                // A fault that blocks the HW has one colour, although it blocks only from the next send.
+                last.fill = last.fill.max(fill);
             } else if end - reached >= MIN_SEGMENT_WIDTH {
                 let x = reached..end;
-                placed.push(Placed { segment, x });
+                placed.push(Placed { segment, fill, x });
             } else {
                 continue;
             }
@@ -187,7 +177,7 @@ impl<'a> ChartWriter<'a> {
         let style = Style::NAME.coloured(if own.is_dark() {
             "chart-loss-on-leader"
         } else {
-            "chart-loss"
+            LOSS_CLASS
         });
 
         let room = own.room();
@@ -206,6 +196,6 @@ impl<'a> ChartWriter<'a> {
     fn draw_loss_after(&mut self, placed: &[Placed<'_>], loss: &Fact, y: i32) {
         let end = placed.last().map_or(0, |it| it.x.end);
         let rest = end + INDENT..self.layout.axis.end;
-        self.write_within(Style::NAME.coloured("chart-loss"), &rest, y, &loss.wordings);
+        self.write_within(Style::NAME.coloured(LOSS_CLASS), &rest, y, &loss.wordings);
     }
 }

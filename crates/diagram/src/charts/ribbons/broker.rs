@@ -113,7 +113,8 @@ impl BrokerState {
     /// Whether it has a new fault, was elected or has left the ISR.
     pub(super) fn is_turning_from(self, before: BrokerState) -> bool {
         let leads = |state: BrokerState| state.role == ReplicaRole::Leader;
-        (self.trouble.is_some() && self.trouble != before.trouble)
+        let has_fault = self.trouble.is_some_and(|it| it != Trouble::ShuttingDown);
+        (has_fault && self.trouble != before.trouble)
             || (leads(self) && !leads(before))
             || (before.is_in_isr && !self.is_in_isr)
     }

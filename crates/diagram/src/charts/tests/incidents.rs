@@ -1,115 +1,125 @@
-//! What the three charts say about typical incidents under traffic.
+//! The clients' tracks and the ribbons in typical incidents under traffic.
 
 use std::assert_matches;
 
-use highwater_core::kafka::ids::BrokerId;
-
 use super::*;
-use crate::side::Side;
 
-const TRAFFIC: &str = "at 0 traffic every 500ms for 40s";
-
-pub(super) fn incident(settings: &str, steps: &str) -> Charts {
-    let script = format!("set client=java {settings} / {TRAFFIC} / {steps}");
-    charts(&run(&script.replace(" / ", "\n")))
+/// The facts of the producer's track, and of the consumer's.
+fn facts(charts: &Charts) -> [Vec<String>; 2] {
+    let Tracks { acks, reads, .. } = &charts.runs[0];
+    [acks, reads].map(|track| track.describe().into_iter().map(plain).collect())
 }
 
-/// The labels of a client's chart, as they are drawn if there is room.
-pub(super) fn labels(charts: &Charts, panel: Panel) -> Vec<String> {
-    let labels = charts.chart(Side::A, panel).unwrap().label_texts.iter();
-    labels
-        .map(|it| it.wordings[0].replace('\u{a0}', " "))
-        .collect()
+/// The seconds of each band, and the records that it releases.
+fn bands(track: &ClientTrack) -> Vec<(u64, u64, Option<u64>)> {
+    let seconds = |it: &Band| (it.times.0.0 / 1_000, it.times.1.0 / 1_000, it.released);
+    track.bands.iter().map(seconds).collect()
 }
 
-/// The words of each segment of a strip that lasts a second or more.
-pub(super) fn lane(charts: &Charts, index: usize) -> Vec<String> {
-    let segments = charts.strips(Side::A)[index].segments.iter();
-    let lasting = segments.filter(|it| it.to.since(it.from) >= Millis(1_000));
-    lasting
-        .map(|segment| {
-            let facts = segment.facts.iter().map(|fact| fact.in_full());
-            facts.collect::<Vec<_>>().join(" / ")
-        })
-        .collect()
-}
-
-/// The numbers in a broker's lane.
-pub(super) fn numbers(charts: &Charts, broker: usize) -> Vec<&str> {
-    let labels = charts.strips(Side::A)[broker].lag_labels.iter();
-    labels.map(|label| label.text.as_str()).collect()
-}
-
-fn has_state(segment: &Segment, state: &HwState) -> bool {
-    matches!(&segment.state, State::Hw(own, _) if own == state)
+fn losses(charts: &Charts, broker: usize) -> Vec<&str> {
+    let losses = charts.runs[0].brokers[broker - 1].losses.iter();
+    losses.map(|(_, fact)| fact.in_full()).collect()
 }
 
 #[test]
-fn a_stalled_follower_blocks_the_hw_and_with_acks_1_only_the_consumer_waits() {
+fn with_acks_1_a_stalled_follower_delays_only_the_consumer() {
     let charts = incident("acks=1", "at 6.2s pause-fetch 3 / at 22.2s resume-fetch 3");
-    assert_eq!(labels(&charts, Panel::Acks), ["acked in 2 ms"]);
-    assert_eq!(labels(&charts, Panel::Visibility), ["nothing new for 16 s"]);
-    assert_eq!(lane(&charts, 0), ["rising", "waits for broker 3", "rising"]);
     assert_eq!(
-        lane(&charts, 3),
+        facts(&charts),
+        [["acked in 2 ms"], ["nothing new for 16 s"]]
+    );
+    assert_eq!(
+        ribbon(&charts, 0),
+        ["rising", "stuck: waits for broker 3", "rising"]
+    );
+    assert_eq!(
+        ribbon(&charts, 3),
+        ["in sync", "stalled · still in the ISR", "in sync"]
+    );
+    assert_eq!(bands(&charts.runs[0].acks), []);
+    assert_eq!(bands(&charts.runs[0].reads), [(6, 22, Some(32))]);
+}
+
+#[test]
+fn a_stalled_follower_is_elected_and_the_healthy_one_drops_its_copies() {
+    let charts = incident("acks=1", "at 5.2s pause-fetch 2 / at 11.2s kill 1");
+    assert_eq!(
+        facts(&charts),
         [
-            "in sync",
-            "stalled, but still in the ISR / blocks the HW",
-            "in sync",
+            ["11 acked, then lost", "stopped for 8 s"],
+            ["11 lost, never readable", "nothing new for 14 s"]
         ]
     );
-    assert_eq!(numbers(&charts, 3), ["31 not copied", "HW 1 behind"]);
-    // The burst after the stall is levelled.
-    assert_eq!(
-        charts.strips(Side::A)[2].peak_lag(charts.range, charts.range.1),
-        1
-    );
+    assert_eq!(losses(&charts, 2), ["lacks 11 acked records"]);
+    assert_eq!(losses(&charts, 3), ["dropped its 11 copies"]);
 
-    let level = charts
-        .counts(Side::A, Panel::Visibility)
-        .unwrap()
-        .at(Millis(20_000));
-    assert_eq!((level.counted, level.waiting), (12, 28));
+    let drawing = natural(&charts, 1_300);
+    for words in [
+        "acked in 2 ms",
+        "new leader",
+        "dropped its 11 copies",
+        "16 waiting records acked",
+        "17 waiting records become readable",
+    ] {
+        assert!(says(&drawing, words), "{words}");
+    }
+    assert_eq!(path(&drawing, "chart-crosses").matches('M').count(), 11);
+}
+
+#[test]
+fn a_truncation_of_records_that_are_sent_again_is_no_loss() {
+    let charts = incident(
+        "",
+        "at 5.2s pause-fetch 2 / at 11.2s kill 1 / at 12s resume-fetch 2",
+    );
+    assert_eq!(losses(&charts, 3), [""; 0]);
 }
 
 #[test]
 fn a_removal_that_ends_a_wait_is_named() {
     let charts = incident("replica.lag.time.max.ms=10000", "at 5.2s pause-fetch 2");
-    assert!(lane(&charts, 2)[2].starts_with("stalled / left the ISR"));
-
-    let crashed = incident("", "at 5.2s kill 3");
-    assert!(lane(&crashed, 3)[1].starts_with("crashed, but still in the ISR / blocks the HW"));
+    assert_eq!(ribbon(&charts, 2)[2], "stalled · left the ISR");
+    assert_eq!(
+        ribbon(&incident("", "at 5.2s kill 3"), 3)[1],
+        "crashed · still in the ISR"
+    );
 }
 
 #[test]
-fn a_former_leader_has_no_lag_until_it_fetches_again() {
+fn a_leaders_crash_stops_both_clients_until_the_election() {
     let charts = incident("", "at 8.2s kill 1 / at 30.2s start 1");
     assert_eq!(
-        lane(&charts, 0),
+        ribbon(&charts, 0),
         [
-            "rising / 3 in sync",
-            "no leader",
-            "rising / 2 in sync",
-            "rising / 3 in sync"
+            "rising · 3 in sync",
+            "stuck: no leader",
+            "rising · 2 in sync",
+            "rising · 3 in sync"
         ]
     );
-    let mut words = lane(&charts, 1);
-    words.dedup();
-    assert_eq!(words, ["leader", "crashed", "in sync"]);
-    assert_eq!(numbers(&charts, 1), ["HW 1 behind"]);
-    assert_eq!(charts.strips(Side::A)[1].following[0].0.0 / 1_000, 30);
+    let turns: Vec<u64> = charts.runs[0]
+        .brokers
+        .iter()
+        .flat_map(Ribbon::turning_points)
+        .map(|at| at.0 / 1_000)
+        .collect();
+    let [(from, to, released)] = bands(&charts.runs[0].acks)[..] else {
+        panic!("one band");
+    };
+    assert_eq!(turns, [from, to, to]);
+    assert!(released > Some(10));
 }
 
 #[test]
-fn a_follower_that_is_shut_down_falls_behind_and_delays_nobody() {
+fn a_follower_that_is_shut_down_delays_nobody() {
     let charts = incident("", "at 8.2s stop 3 / at 27.2s start 3");
     assert_eq!(
-        lane(&charts, 0),
-        [3, 2, 3].map(|n| format!("rising / {n} in sync"))
+        ribbon(&charts, 0),
+        [3, 2, 3].map(|n| format!("rising · {n} in sync"))
     );
-    assert_eq!(lane(&charts, 3)[1], "shut down");
-    assert_eq!(numbers(&charts, 3), ["38 not copied", "HW 1 behind"]);
-    assert_matches!(charts.labels(Side::A, Panel::Acks), [Label::Prompt(..)]);
+    assert_eq!(ribbon(&charts, 3)[1], "shut down");
+    assert_matches!(charts.runs[0].acks.labels[..], [Label::Prompt(..)]);
+    assert_eq!(path(&natural(&charts, 900), "chart-band"), "");
 }
 
 #[test]
@@ -117,135 +127,88 @@ fn rejected_sends_are_marked_and_never_wait() {
     let settings = "min.isr=3 retries=0 enable.idempotence=false";
     let charts = incident(settings, "at 10.2s stop 3 / at 22.2s start 3");
     assert_eq!(
-        labels(&charts, Panel::Acks),
-        ["25 rejected", "stopped for 12.5 s"]
-    );
-    assert_eq!(
-        labels(&charts, Panel::Visibility),
-        ["25 never readable", "nothing new for 12.5 s"]
-    );
-    assert_eq!(
-        lane(&charts, 0),
+        facts(&charts),
         [
-            "rising / 3 in sync",
-            "2 in sync, 3 required",
-            "rising / 3 in sync"
+            ["25 rejected", "stopped for 12.5 s"],
+            ["25 never readable", "nothing new for 12.5 s"]
         ]
     );
-
-    let acks = charts.counts(Side::A, Panel::Acks).unwrap();
-    assert_eq!(
-        (acks.failures.len(), acks.at(Millis(20_200)).waiting),
-        (25, 0)
-    );
+    assert_eq!(ribbon(&charts, 0)[1], "stuck: 2 in sync, 3 required");
+    assert_eq!(charts.runs[0].acks.failures.len(), 25);
+    assert_eq!(bands(&charts.runs[0].acks), [(10, 22, None)]);
 }
 
 #[test]
 fn the_hw_rises_below_min_isr_before_kafka_3_7() {
-    let lane_of = |version| {
-        lane(
-            &incident(&format!("acks=1 min.isr=3 {version}"), "at 9s stop 3"),
-            0,
-        )
+    let second = |version| {
+        let charts = incident(&format!("acks=1 min.isr=3 {version}"), "at 9s stop 3");
+        ribbon(&charts, 0).remove(1)
     };
-    assert_eq!(
-        lane_of("kafka.version=3.6"),
-        ["rising / 3 in sync", "rising / 2 in sync"]
-    );
-    assert_eq!(lane_of(""), ["rising / 3 in sync", "2 in sync, 3 required"]);
+    assert_eq!(second("kafka.version=3.6"), "rising · 2 in sync");
+    assert_eq!(second(""), "stuck: 2 in sync, 3 required");
 }
 
 #[test]
 fn an_unclean_election_names_the_records_that_its_winner_lacks() {
-    let front = charts(&run(FRONT_PAGE));
+    let front = charts(FRONT_PAGE);
     assert_eq!(
-        labels(&front, Panel::Acks),
-        ["10 acked, then lost", "stopped for 15.5 s"]
-    );
-    assert_eq!(
-        labels(&front, Panel::Visibility)[0],
-        "10 readable, then lost"
-    );
-    assert_eq!(
-        lane(&front, 0),
+        facts(&front),
         [
-            "rising / 3 in sync",
-            "rising / 2 in sync",
-            "1 in sync, 2 required",
-            "no leader",
-            "rising / 2 in sync",
-            "rising / 3 in sync"
+            ["10 acked, then lost", "stopped for 15.5 s"],
+            ["10 readable, then lost", "nothing new for 15.5 s"]
         ]
     );
     assert_eq!(
-        lane(&front, 2).last().unwrap(),
-        "leader: unclean election / lacks 10 acked records"
+        ribbon(&front, 2)[1..],
+        ["shut down", "restarted", "leader: unclean election"]
     );
-    // The lag keeps its last value while there is no leader.
-    assert_eq!(front.strips(Side::A)[2].lags.hw.at(Millis(20_000)), 11);
-
-    let losses = &front.counts(Side::A, Panel::Acks).unwrap().losses;
+    assert_eq!(losses(&front, 2), ["lacks 10 acked records"]);
     assert_eq!(
-        losses.iter().map(|it| it.ranks.clone()).collect::<Vec<_>>(),
-        [Some(8..18)]
+        [1, 3].map(|id| losses(&front, id)),
+        [["dropped its 10 copies"]; 2]
     );
 
-    let saved = charts(&run(&FRONT_PAGE.replace("replicas=off", "replicas=on")));
+    let saved = charts(&FRONT_PAGE.replace("replicas=off", "replicas=on"));
     assert_eq!(
-        lane(&saved, 3).last().unwrap(),
+        ribbon(&saved, 3).last().unwrap(),
         "leader: elected from the ELR"
     );
-    assert!(!draws(&saved.svg(Side::A, 930), "chart-lost"));
+    assert!(!natural(&saved, 930).markup().contains("chart-loss"));
 }
 
 #[test]
-fn a_stale_leaders_losses_are_one_shape_and_its_successor_lacks_only_the_first() {
+fn a_stale_leaders_losses_are_one_band_and_its_successor_lacks_only_the_first() {
     let charts = incident("acks=1", "at 6.2s isolate 1 / at 28.2s heal 1");
+    assert_eq!(facts(&charts)[1][0], "44 lost, never readable");
     assert_eq!(
-        labels(&charts, Panel::Visibility)[0],
-        "44 lost, never readable"
-    );
-    assert_eq!(
-        lane(&charts, 0),
+        ribbon(&charts, 0)[1..3],
         [
-            "rising / 3 in sync",
-            "leader cut off / 3 in sync",
-            "producer still sends to broker 1 / 2 in sync",
-            "rising / 2 in sync",
-            "rising / 3 in sync"
+            "stuck: leader cut off",
+            "stuck: producer still sends to broker 1"
         ]
     );
     assert_eq!(
-        lane(&charts, 2),
-        [
-            "in sync",
-            "in the ISR",
-            "leader / lacks 19 acked records at its election"
-        ]
+        losses(&charts, 2),
+        ["lacks 19 acked records at its election"]
     );
-    assert_eq!(numbers(&charts, 2)[0], "19 not copied");
+    assert_eq!(losses(&charts, 1), ["dropped its 44 copies"]);
+    assert_eq!(charts.runs[0].acks.losses().count(), 1);
+}
 
-    for panel in [Panel::Acks, Panel::Visibility] {
-        let losses = &charts.counts(Side::A, panel).unwrap().losses;
-        let shapes: Vec<_> = losses
-            .iter()
-            .map(|it| (it.records, it.until.0 / 1_000))
-            .collect();
-        assert_eq!(shapes, [(44, 28)]);
-    }
+/// The seconds of each period in which the HW is in `state` for a second or more.
+fn hw_periods(charts: &Charts, state: &HwState) -> Vec<(u64, u64)> {
+    let has_state = |it: &Segment| matches!(&it.state, State::Hw(own, _) if own == state);
+    let segments = charts.runs[0].lag.hw.segments.iter();
+    segments
+        .filter(|it| has_state(it) && it.to.since(it.from) >= Millis(1_000))
+        .map(|it| (it.from.0 / 1_000, it.to.0 / 1_000))
+        .collect()
 }
 
 #[test]
 fn a_producer_sends_to_a_stale_leader_only_until_its_last_send_ends() {
-    let periods = |script: &str| -> Vec<(u64, u64)> {
-        let charts = charts(&run(&script.replace(" / ", "\n")));
-        let sending = HwState::ProducerAtStaleLeader(BrokerId(1));
-        let segments = charts.strips(Side::A)[0].segments.iter();
-        segments
-            .filter(|it| has_state(it, &sending) && it.to.since(it.from) >= Millis(1_000))
-            .map(|it| (it.from.0 / 1_000, it.to.0 / 1_000))
-            .collect()
-    };
+    let sending = HwState::ProducerAtStaleLeader(BrokerId(1));
+    let periods = |script| hw_periods(&charts(script), &sending);
 
     // Broker 2 is elected at 10 s, and the request times out after 30 s.
     let unanswered = "at 1.2s blackhole 1 / at 3s produce / at 90s check";
@@ -266,119 +229,103 @@ fn a_stale_leader_blocks_the_hw_of_its_successor() {
     let steps = "at 5s hold-metadata 1 / at 6.2s reassign 2,1,3 / at 7.2s elect preferred \
         / at 8.2s cut producer 1";
     let charts = incident("", steps);
-    let [hw, stale, ..] = charts.strips(Side::A) else {
-        panic!("the strips are missing");
-    };
-    let waiting = HwState::WaitsFor([BrokerId(1)].into_iter().collect());
-    let wait = hw
-        .segments
-        .iter()
-        .find(|it| has_state(it, &waiting))
-        .unwrap();
+    let (from, _) = hw_periods(
+        &charts,
+        &HwState::WaitsFor([BrokerId(1)].into_iter().collect()),
+    )[0];
 
-    let segment = stale.segment_at(wait.from).unwrap();
+    let stale = charts.runs[0].brokers[0].segment_at(Millis((from + 1) * 1_000));
+    let segment = stale.unwrap();
     assert_matches!(segment.state, State::Broker(own) if own.blocks_hw);
-    assert!(
-        segment
-            .facts
-            .iter()
-            .any(|it| it.name == "thinks it still leads")
+    assert_eq!(
+        segment.facts.last().unwrap().in_full(),
+        "thinks it still leads"
     );
 }
 
 #[test]
 fn a_lasting_outage_is_not_labelled_with_an_earlier_shorter_wait() {
-    let charts = incident("", "at 8s kill 2 / at 20s kill 3");
-    assert_eq!(labels(&charts, Panel::Acks), ["41 failed"]);
-    assert_eq!(
-        labels(&charts, Panel::Visibility),
-        ["40 never readable", "1 waiting"]
-    );
+    let [acks, reads] = facts(&incident("", "at 8s kill 2 / at 20s kill 3"));
+    assert_eq!(acks, ["41 failed", "writes stay stopped"]);
+    assert_eq!(reads[..2], ["40 never readable", "1 waiting"]);
 }
 
 #[test]
 fn an_election_in_the_last_moment_of_a_run_is_named_for_screen_readers() {
-    let run = run(include_str!("../../../../../scenarios/four-toggles.hw"));
-    let description = charts(&run).describe(Side::A);
+    let description = charts(FOUR_TOGGLES).describe(None, &Text::english());
     assert!(description.contains("leader: unclean election, lacks 1 acked record"));
 }
 
 #[test]
-fn with_acks_0_the_producers_line_counts_sends() {
+fn with_acks_0_the_producers_dots_are_sends() {
     let charts = incident("acks=0", "at 50s check");
-    assert_eq!(
-        charts
-            .counts(Side::A, Panel::Acks)
-            .unwrap()
-            .at(Millis(50_000))
-            .counted,
-        80
-    );
-    assert_eq!(labels(&charts, Panel::Acks), [""; 0]);
-    assert!(draws(
-        &charts.svg(Side::A, 900),
-        "records sent so far (acks=0)"
-    ));
+    assert_eq!(charts.runs[0].acks.dots.len(), 80);
+    assert_eq!(facts(&charts)[0], [""; 0]);
+    let drawing = natural(&charts, 900);
+    assert!(says(&drawing, "acks=0") && says(&drawing, "sent, no ack requested"));
 }
 
 #[test]
-fn only_an_outage_through_which_the_line_rises_is_shaded() {
-    let is_shaded = |steps| draws(&incident("", steps).svg(Side::A, 900), "chart-band");
-    assert!(is_shaded("at 10s cut consumer 1 / at 25s heal-all"));
-    assert!(!is_shaded("at 10s kill 1"));
-    assert!(!is_shaded("at 10s pause-fetch 2 / at 25s resume-fetch 2"));
+fn records_become_readable_while_the_consumer_is_cut_off() {
+    let charts = incident("", "at 10s cut consumer 1 / at 25s heal-all");
+    let reads = &charts.runs[0].reads;
+    let [Band { times, released }] = reads.bands[..] else {
+        panic!("one band");
+    };
+    let inside = reads
+        .dots
+        .iter()
+        .filter(|it| (times.0..times.1).contains(&it.at));
+    assert!(inside.count() >= 30 && released.is_none());
+    assert_matches!(reads.labels[..], [Label::Delay(_)]);
+    assert_eq!(facts(&charts)[1].len(), 1);
 }
 
 #[test]
 fn the_hw_is_not_called_rising_while_nothing_reaches_the_leader() {
     let charts = incident("", "at 10s cut producer 1 / at 25s heal-all");
-    assert_eq!(lane(&charts, 0), ["rising", "", "rising"]);
+    assert_eq!(ribbon(&charts, 0), ["rising", "", "rising"]);
 }
 
 #[test]
-fn problems_that_a_count_hides_get_a_label() {
+fn a_duplicate_has_a_label_and_a_mark() {
     let steps = "at 3.2s pause-fetch 3 / at 6.2s kill 1 / at 7s resume-fetch 3";
-    let duplicated = incident("enable.idempotence=false", steps);
-    assert!(labels(&duplicated, Panel::Visibility)[0].ends_with(" duplicated"));
+    let charts = incident("enable.idempotence=false", steps);
+    assert!(facts(&charts)[1][0].ends_with(" duplicated"));
+
+    let drawing = natural(&charts, 1_300);
+    assert!(says(&drawing, "a resent batch is appended again"));
+    assert_ne!(path(&drawing, "chart-instant"), "");
 }
 
 #[test]
-fn the_axes_cover_the_incident() {
+fn the_time_axis_covers_the_incident_unless_it_is_given() {
     let long = |steps| {
-        charts(&run(&format!(
-            "set client=java acks=1\ntraffic every 1s for 300s\n{steps}"
-        )))
+        Finished::of(&format!(
+            "set acks=1 client=java / traffic every 1s for 300s / {steps}"
+        ))
     };
-    let late = long("at 195.5s pause-fetch 2\nat 200.5s kill 1");
+    let text = Text::english();
+    let finished = long("at 195.5s pause-fetch 2 / at 200.5s kill 1");
+    let late = finished.charts(&text);
     assert_eq!(late.range.0, Millis(165_500));
-    assert!(
-        (Millis(220_000)..Millis(270_000)).contains(&late.range.1),
-        "{:?}",
-        late.range
-    );
-    assert_eq!(late.first_count(), 165);
-    assert_eq!(labels(&late, Panel::Acks)[0], "5 acked, then lost");
-
-    assert_eq!(late.mark_at(Millis(165_500)), Some(0.0));
+    assert!((220_000..270_000).contains(&late.range.1.0));
+    assert_eq!(facts(&late)[0][0], "5 acked, then lost");
     assert_eq!(
-        [100_000, 290_000].map(|at| late.mark_at(Millis(at))),
-        [None; 2]
+        [100_000, 165_500, 290_000].map(|at| late.mark_at(Millis(at))),
+        [None, Some(0.0), None]
     );
 
-    let healthy = long("");
+    let healthy = long("").charts(&text);
     assert!(healthy.range.0 == Millis(0) && healthy.range.1 >= Millis(299_000));
-}
 
-#[test]
-fn a_given_range_is_kept() {
     let range = (Millis(0), Millis(200_000));
     let options = TimelineOptions {
         range: Some(range),
         ..TimelineOptions::default()
     };
-    let run = run("traffic every 2s for 200s\nat 100s stop 3");
     assert_eq!(
-        build(&run, |sources, text| Charts::new(sources, &options, text)).range,
+        Charts::new(&[finished.source()], &options, &text).range,
         range
     );
 }
@@ -387,9 +334,9 @@ fn a_given_range_is_kept() {
 fn the_number_of_elements_and_points_does_not_grow_with_the_records() {
     let markup = |interval| {
         let script = format!(
-            "set client=java acks=1\ntraffic every {interval} for 20s\nat 3s pause-fetch 2\nat 6s kill 1"
+            "set client=java acks=1 / traffic every {interval} for 20s / at 3s pause-fetch 2 / at 6s kill 1"
         );
-        charts(&run(&script)).svg(Side::A, 700).markup
+        natural(&charts(&script), 700).markup()
     };
     let [few, many] = ["100ms", "20ms"].map(markup);
     assert!(many.matches('<').count() <= few.matches('<').count() + 4);
@@ -404,27 +351,24 @@ fn the_number_of_elements_and_points_does_not_grow_with_the_records() {
 #[test]
 fn a_start_sections_waiting_records_are_named_by_their_offsets() {
     let script = include_str!("../../../../i18n/tests/posts/400-behind.hw");
-    let bars = charts(&run(script));
-    assert_eq!(lane(&bars, 0)[0], "waits for broker 3 / 3 in sync");
-    assert_eq!(numbers(&bars, 3)[0], "400 not copied");
-    assert!(draws(&bars.svg(Side::A, 700), "offsets 1100–1199: 45 s"));
+    let bars = charts(script);
+    assert_eq!(ribbon(&bars, 0)[0], "stuck: waits for broker 3");
+    assert!(says(&natural(&bars, 700), "offsets 1100–1199: 45 s"));
 
-    let counted = charts(&run(&format!("{script}\nat 50s traffic every 1s for 20s")));
-    let counts = counted.counts(Side::A, Panel::Visibility).unwrap();
-    let levels = [30_000, 46_000].map(|at| counts.at(Millis(at)));
+    let dots = charts(&format!("{script}\nat 50s traffic every 1s for 20s"));
+    let first = dots.runs[0].reads.dots[0];
+    assert_eq!((first.at.0 / 1_000, first.records), (45, 100));
     assert_eq!(
-        levels.map(|it| (it.waiting, it.counted)),
-        [(100, 0), (0, 100)]
-    );
-    assert_eq!(
-        labels(&counted, Panel::Visibility).last().unwrap(),
+        facts(&dots)[1].last().unwrap(),
         "from the start: offsets 1100–1199"
     );
 }
 
 #[test]
-fn a_shaded_outage_has_no_second_duration() {
-    let charts = incident("", "at 10s cut consumer 1 / at 25s heal-all");
-    assert_matches!(charts.labels(Side::A, Panel::Visibility), [Label::Delay(_)]);
-    assert_eq!(labels(&charts, Panel::Visibility).len(), 1);
+fn the_ribbons_are_in_the_order_of_the_clusters_zones() {
+    let script = "set broker.rack=1:a,2:b,3:a\ntraffic every 1s for 12s";
+    let parsed = highwater_core::scenario::Script::parse(script).unwrap();
+    let charts = charts(script).in_zone_order(parsed.placement());
+    let order = charts.runs[0].brokers.iter().map(|it| it.broker.unwrap().0);
+    assert_eq!(order.collect::<Vec<_>>(), [1, 3, 2]);
 }

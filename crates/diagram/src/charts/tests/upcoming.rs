@@ -1,61 +1,43 @@
 //! The marks of later steps in a frame of live play.
 
-use highwater_core::sim::Instant;
-
 use super::*;
-use crate::side::Side;
-
-const TRAFFIC: &str = "set client=java\ntraffic every 2s for 40s\n";
 
 /// Returns a function that builds the frames of a script with traffic and these `steps`.
 fn frames(steps: &str) -> impl Fn(u64, &Text) -> Charts + use<> {
-    let run = run(&format!("{TRAFFIC}{steps}"));
-    let Analysis {
-        verdict,
-        impact,
-        summary,
-    } = Analysis::of(&run);
-    let whole = Timeline::new(&run, &verdict, &impact, &summary, None);
+    let finished = Finished::of(&format!(
+        "set client=java / traffic every 2s for 40s / {steps}"
+    ));
     move |ms, text| {
         let sources = [Source {
-            run: &run,
-            index: &summary.index,
-            timeline: &whole.up_to(&run, Instant::end_of(Millis(ms))),
-            name: String::new(),
+            timeline: &finished.timeline_at(ms),
+            ..finished.source()
         }];
         Charts::live(&sources, &TimelineOptions::default(), Millis(40_000), text)
             .with_upcoming_steps(&sources, text)
     }
 }
 
-fn marks(charts: &Charts) -> Vec<(u64, &str, &str)> {
-    let side = &charts.sides[0];
-    let steps = side.upcoming.iter();
-    steps
-        .map(|step| (step.at.0, &*side.strips[step.strip].name, &*step.label))
-        .collect()
-}
-
-fn shows(drawing: &ChartDrawing, label: &str) -> bool {
-    drawing.markup.contains(&format!(">{label}</text>"))
+fn marks(charts: &Charts) -> Vec<(u64, Option<BrokerId>, &str)> {
+    let steps = charts.runs[0].upcoming.iter();
+    steps.map(|it| (it.at.0, it.broker, &*it.label)).collect()
 }
 
 #[test]
-fn a_step_is_marked_on_its_strip_until_it_fires() {
+fn a_step_is_marked_on_its_ribbon_until_it_fires() {
     let frame = frames("at 6s kill 1\nat 9s check\nafter 3s pause-fetch 3\nat 20s kill-controller");
     let text = Text::english();
     let all = [
-        (6_000, "Broker 1", "crash"),
-        (12_000, "Broker 3", "stall"),
-        (20_000, "HW", "crash the controller"),
+        (6_000, Some(BrokerId(1)), "crash"),
+        (12_000, Some(BrokerId(3)), "stall"),
+        (20_000, None, "crash the controller"),
     ];
     for (ms, fired) in [(0, 0), (5_999, 0), (6_000, 1), (19_000, 2), (20_000, 3)] {
         let charts = frame(ms, &text);
         assert_eq!(marks(&charts), all[fired..], "{ms} ms");
 
-        let drawing = charts.svg(Side::A, 1_400);
+        let drawing = natural(&charts, 1_400);
         for (index, (_, _, label)) in all.iter().enumerate() {
-            assert_eq!(shows(&drawing, label), index >= fired, "{label} at {ms} ms");
+            assert_eq!(says(&drawing, label), index >= fired, "{label} at {ms} ms");
         }
     }
 }
@@ -66,10 +48,10 @@ fn a_frame_shows_the_step_and_not_its_outcome() {
     let text = Text::english();
     let drawing = |steps| {
         let mut charts = frames(steps)(5_000, &text);
-        for step in &mut charts.sides[0].upcoming {
-            step.strip = 0;
+        for step in &mut charts.runs[0].upcoming {
+            step.broker = None;
         }
-        charts.svg(Side::A, 900)
+        natural(&charts, 900)
     };
     assert_eq!(
         drawing("at 6s kill 1\nat 9s kill 2"),
@@ -80,13 +62,13 @@ fn a_frame_shows_the_step_and_not_its_outcome() {
 #[test]
 fn close_steps_share_a_label_and_a_last_one_has_it_on_its_left() {
     let frame = frames("at 6s kill 1\nat 7s start 1\nat 40s stop 2")(0, &Text::english());
-    let drawing = frame.svg(Side::A, 336);
-    assert!(shows(&drawing, "crash · restart") && shows(&drawing, "shut down"));
+    let drawing = natural(&frame, 336);
+    assert!(says(&drawing, "crash · restart") && says(&drawing, "shut down"));
 }
 
 #[test]
 fn labels_neither_overlap_nor_leave_the_drawing_nor_change_its_height() {
-    let plain = frames("");
+    let healthy = frames("");
     for steps in [
         "at 3s kill 1\nat 13s elect preferred\nat 14s start 1\nat 15s kill 2\nat 39.9s freeze 3",
         "at 5s pause-fetch 2,3\nat 5.1s resume-fetch 2\nat 6s isolate 2\nat 9s heal 2\n\
@@ -99,11 +81,9 @@ fn labels_neither_overlap_nor_leave_the_drawing_nor_change_its_height() {
                 .step_by(3_100)
                 .flat_map(|ms| [(ms, 336), (ms, 900)]);
             for (ms, width) in test_sample::of(cases) {
-                let (marked, unmarked) = (frame(ms, &text), plain(ms, &text));
-                for (drawing, other) in drawings(&marked, width).zip(drawings(&unmarked, width)) {
-                    assert_no_overlap(&drawing, &format!("{ms} ms, {width} px of {steps}"));
-                    assert_eq!(drawing.height, other.height);
-                }
+                let drawing = natural(&frame(ms, &text), width);
+                assert_no_overlap(&drawing, &format!("{ms} ms, {width} px of {steps}"));
+                assert_eq!(drawing.height, natural(&healthy(ms, &text), width).height);
             }
         }
     }

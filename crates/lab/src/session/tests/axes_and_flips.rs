@@ -82,11 +82,12 @@ fn only_a_new_script_shrinks_the_axes() {
     session.apply(set("acks", "all"));
     play_to(&mut session, 40);
     let reached = frame(&session, &mut held);
-    assert_eq!((reached.range.1.0, reached.axes().records), (60_000, 120));
+    assert_eq!((reached.range.1.0, reached.axes().lag), (60_000, 20));
 
     let mut lag = reached.axes().lag;
     for command in [
         set("acks", "0"),
+        set("acks", "1"),
         Command::Seek(at(2_000)),
         Command::Act(Action::Kill(BrokerId(3))),
         Command::Undo,
@@ -94,14 +95,15 @@ fn only_a_new_script_shrinks_the_axes() {
         session.apply(command);
         let charts = frame(&session, &mut held);
         let axes = charts.axes();
-        assert_eq!((axes.range, axes.records), (reached.range, 120));
+        assert_eq!(axes.range, reached.range);
         assert!(axes.lag >= std::mem::replace(&mut lag, axes.lag));
     }
+    assert!(lag > 20);
 
     session.apply(Command::LoadScenario("four-toggles-traffic".into()));
     session.cue_live_play();
     assert_eq!(axis_seconds(&session), Some(30));
-    assert_eq!(frame(&session, &mut held).axes().records, 60);
+    assert_eq!(frame(&session, &mut held).axes().lag, 20);
 }
 
 #[test]

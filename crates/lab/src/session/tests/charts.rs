@@ -1,6 +1,7 @@
 //! The lab's charts, beside its tiles and its other views.
 
 use highwater_core::kafka::ids::Millis;
+use highwater_diagram::charts::Track;
 use highwater_diagram::part::Parts;
 use highwater_diagram::side::Side;
 use highwater_diagram::view::{Panel, TimelineView};
@@ -30,7 +31,13 @@ fn the_values_of_an_acked_record_say_what_it_still_waits_for() {
         let session = open(&format!("set acks={acks} min.isr=3\nkill 3\nproduce\n"));
         let timeline = &views::timelines_until(&session, Some(super::at(1_000)))[0];
         let charts = views::charts(&text, &session, Parts::ALL);
-        let values = charts.values_at(Side::A, timeline, Millis(1_000), Some(Panel::Acks), &text);
+        let values = charts.values_at(
+            Side::A,
+            timeline,
+            Millis(1_000),
+            Some(Track::Timeline(Panel::Acks)),
+            &text,
+        );
         values.replace('\u{a0}', " ")
     };
     assert!(values("1").starts_with("m1: ack 2 ms, still not readable ·"));
@@ -41,7 +48,7 @@ fn the_values_of_an_acked_record_say_what_it_still_waits_for() {
 fn a_chart_without_traffic_gives_the_outage_of_its_tile() {
     let text = Text::english();
     let session = Session::from_link("?scenario=crash-or-shutdown&v=1");
-    let charts = views::charts(&text, &session, Parts::ALL).describe(Side::A);
+    let charts = views::charts(&text, &session, Parts::ALL).describe(None, &Text::english());
     for (part, panel) in [
         (Part::Writes, Panel::Acks),
         (Part::Reads, Panel::Visibility),
@@ -61,7 +68,7 @@ fn no_scene_of_a_built_in_scenario_begins_or_ends_inside_a_fold() {
     for entry in library::entries() {
         let session = open(entry.text);
         let charts = views::charts(&text, &session, Parts::ALL);
-        let charts = views::lab_charts(&text, &session, &views::timelines(&session), charts);
+        let charts = views::with_fold(&text, &session, charts);
         let Some((from, to)) = charts.fold() else {
             continue;
         };

@@ -10,7 +10,6 @@ use highwater_diagram::charts::{IncidentKind, Lanes};
 use highwater_diagram::cluster::labels;
 use highwater_diagram::marks::RecordMark;
 use highwater_diagram::part::Parts;
-use highwater_diagram::side::Side;
 use highwater_diagram::view::Source;
 use highwater_i18n::{Text, every_language};
 
@@ -238,7 +237,7 @@ fn a_lane_says_no_leader_only_once_no_broker_has_the_badge() {
 
         let labels = lanes
             .charts(&[source], Millis(ms), &Text::english())
-            .describe(Side::A);
+            .describe(None, &Text::english());
         assert!(labels.contains(expected), "{fault} at {ms}: {labels}");
     }
 }

@@ -3,7 +3,6 @@
 use highwater_core::kafka::ids::Millis;
 use highwater_diagram::cluster::labels::status_labels;
 use highwater_diagram::part::Parts;
-use highwater_diagram::side::Side;
 use highwater_diagram::timeline::NoLatency;
 use highwater_i18n::Text;
 use highwater_i18n::answer::format_part;
@@ -26,7 +25,7 @@ fn live_charts(session: &Session, ms: u64) -> String {
     let text = Text::english();
     let timelines = views::timelines_up_to(session, &views::timelines(session), at(ms));
     let options = views::timeline_options(session, Parts::ALL);
-    views::live_charts(&text, session, &timelines, &options).describe(Side::A)
+    views::live_charts(&text, session, &timelines, &options).describe(None, &Text::english())
 }
 
 fn story(session: &Session) -> String {
@@ -117,7 +116,8 @@ fn a_held_link_stops_writes_as_a_cut_one_does() {
 fn story_and_charts_call_the_last_known_leaders_election_unclean() {
     let session =
         open("set rf=2 min.isr=1\nthen produce\nthen stop 2\nthen kill 1\nafter 15s start 1\n");
-    let charts = views::charts(&Text::english(), &session, Parts::ALL).describe(Side::A);
+    let charts =
+        views::charts(&Text::english(), &session, Parts::ALL).describe(None, &Text::english());
     for view in [story(&session), charts] {
         assert!(view.contains("nclean election"), "{view}");
     }
