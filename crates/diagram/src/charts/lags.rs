@@ -162,11 +162,12 @@ impl Lags {
         let mut hw = exact.hw.without_flicker(timeline.end);
         hw.level_bursts(&exact.leo, timeline.end);
 
-        // In live play, a backlog's newest step is still brief, but it is no flicker.
+        // A backlog's last step may be brief only because the timeline ends, and so is no flicker.
         let mut leo = exact.leo.without_flicker(timeline.end);
         let backlog = leo.at(timeline.end);
         if backlog > 0 {
-            leo.0.extend(exact.leo.0.last().filter(|it| it.1 > backlog));
+            let last = exact.leo.0.last();
+            leo.0.extend(last.filter(|it| it.1 != backlog));
         }
         Lags { hw, leo }
     }
