@@ -85,9 +85,8 @@ pub(super) fn labels(
         labels.extend(problems(timeline, (from, to)));
     }
     let failed = select(&|it| it.lost.is_none() && it.has_failed());
-    let is_aborted =
-        |it: &(Label, Times)| matches!(it.0, Label::Problem(RecordProblem::Aborted, _));
-    if !failed.is_empty() && !labels.iter().any(is_aborted) {
+    let all_aborted = Label::Problem(RecordProblem::Aborted, count(&failed));
+    if !failed.is_empty() && !labels.iter().any(|(label, _)| *label == all_aborted) {
         let why = failed[0].failure;
         let is_uniform = failed.iter().all(|it| it.failure == why);
         let label = match service {
