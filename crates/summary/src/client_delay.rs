@@ -237,23 +237,14 @@ impl ClientDelays {
     /// and one that goes on has no end.
     pub fn periods(&self, service: Service, now: Option<Millis>) -> Vec<Period> {
         let now = now.unwrap_or(FOREVER);
-        let mut union: Vec<Period> = Vec::new();
-        for candidate in self.of(service).iter().filter(|it| it.shown_from <= now) {
-            let start = candidate.period.start;
-            let end = candidate.period.end.filter(|end| *end <= now);
+        let shown = self.of(service).iter().filter(|it| it.shown_from <= now);
+        let so_far = shown.filter_map(|it| {
+            let start = it.period.start;
+            let end = it.period.end.filter(|end| *end <= now);
             // A delay that has just begun may still turn out too brief to count.
-            if end.is_none() && now.since(start) < LONG_WAIT {
-                continue;
-            }
-
-            match union.last_mut() {
-                Some(last) if start <= last.end_or_forever() => {
-                    last.end = last.end.zip(end).map(|(a, b)| a.max(b));
-                }
-                _ => union.push(Period { start, end }),
-            }
-        }
-        union
+            (end.is_some() || now.since(start) >= LONG_WAIT).then_some(Period { start, end })
+        });
+        Period::union(so_far.collect())
     }
 
     /// The duration of the current or last incident of `service`, as far as it has come by `now`.

@@ -40,6 +40,18 @@ impl Period {
         (self.start..self.end_or_forever()).contains(&at)
     }
 
+    /// Joins the `periods` that overlap or touch. They must be in order of their starts.
+    pub fn union(mut periods: Vec<Period>) -> Vec<Period> {
+        periods.dedup_by(|next, kept| {
+            let touches = next.start <= kept.end_or_forever();
+            if touches {
+                kept.end = kept.end.zip(next.end).map(|(a, b)| a.max(b));
+            }
+            touches
+        });
+        periods
+    }
+
     pub(crate) fn overlap(self, other: Period) -> Millis {
         let start = self.start.max(other.start);
         let end = self.end_or_forever().min(other.end_or_forever());

@@ -98,7 +98,15 @@ impl ClientTrack {
         let delays: Vec<Period> = if source.run.scenario.has_traffic() && !has_only_bars {
             source.timeline.delays.periods(service).to_vec()
         } else {
-            outages::periods(source, service, scope)
+            // Without bars, nothing else would show that a record waited.
+            let unbarred = if rows.is_empty() { passages } else { &[] };
+            let waits = unbarred
+                .iter()
+                .filter_map(|it| it.long_wait(form.now(source)));
+            let mut periods = outages::periods(source, service, scope);
+            periods.extend(waits);
+            periods.sort_by_cached_key(|period| period.start);
+            Period::union(periods)
         };
         let band = |period| Band::of(period, passages, form.now(source));
 
@@ -145,10 +153,14 @@ impl ClientTrack {
             .map(|dots| (dots[0].at, dots[dots.len() - 1].at))
     }
 
-    /// The facts and the outages that outlast the run, for screen readers.
+    /// The facts, for screen readers.
     pub(super) fn describe(&self) -> Vec<&str> {
         let facts = self.captions.iter().filter(|it| it.rank != Rank::Note);
-        facts.map(|it| it.wordings[0].as_str()).collect()
+        let words = facts.map(|it| it.wordings[0].as_str());
+        // The run's incidents include the duplicates.
+        words
+            .filter(|words| self.duplicates.iter().all(|it| it.label != *words))
+            .collect()
     }
 
     /// Words `labels` and the outages. An outage ranks below harm to records, and above a wait that
@@ -175,8 +187,15 @@ impl ClientTrack {
         };
 
         // The label of an outage that has ended would be a second, slightly different duration.
-        let has_duration = repeats_tiles || self.labels.iter().any(Label::is_duration);
-        let named = self.outages.iter().filter(|it| it.is_open || !has_duration);
+        // So would that of one in live play, whose duration counts up.
+        let has_duration = self.labels.iter().any(Label::is_duration);
+        let named = self.outages.iter().filter(|outage| {
+            if outage.is_open {
+                !(has_duration && scope.form.is_live())
+            } else {
+                !has_duration && !repeats_tiles
+            }
+        });
         let worse = labels.iter().filter(|(label, _)| label.is_harm());
         let milder = labels.iter().filter(|(label, _)| !label.is_harm());
         let mut facts: Vec<Caption> = worse

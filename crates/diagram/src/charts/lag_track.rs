@@ -118,8 +118,10 @@ impl LagTrack {
             for at in follower.backlog_ends([own, cut_off.clone()].concat(), end, shown) {
                 let records = follower.lags.leo.at(at);
                 let mut areas = follower.areas.iter();
-                let area = areas.rfind(|((from, _), _)| *from <= at);
-                let harm = area.map_or(Harm::None, |(_, harm)| *harm);
+                let Some(&(_, harm)) = areas.find(|((from, to), _)| (*from..*to).contains(&at))
+                else {
+                    continue;
+                };
 
                 let equal = self.backlogs.iter_mut().find(|it| {
                     let distance = it.at.max(at).since(it.at.min(at));
@@ -220,6 +222,10 @@ impl Follower {
             let loss = elections.find(|&&(at, records)| {
                 (backlog.0..backlog.1).contains(&at) && lags.leo.at(at) == records
             });
+            // Every send causes a backlog of a few round trips.
+            if loss.is_none() && backlog.1.since(backlog.0) < NOTICEABLE {
+                continue;
+            }
             let lost_until = loss.map_or(backlog.0, |(at, _)| at.plus(Millis(1)));
 
             areas.extend(loss.map(|_| ((backlog.0, lost_until), Harm::Lost)));

@@ -3,7 +3,8 @@
 use std::ops::Range;
 
 use highwater_core::kafka::ids::{Millis, Offset};
-use highwater_summary::{NOTICEABLE, Service};
+use highwater_summary::answer::Period;
+use highwater_summary::{LONG_WAIT, NOTICEABLE, Service};
 
 use crate::timeline::{NoLatency, SendLatency};
 use crate::view::Source;
@@ -74,6 +75,15 @@ impl Passage {
     /// When it was acked, sent with `acks=0` or became readable.
     pub fn served(&self) -> Option<Millis> {
         self.left.filter(|_| self.failure.is_none())
+    }
+
+    /// Its wait, if that has lasted a second by `now` and has not failed.
+    pub fn long_wait(&self, now: Millis) -> Option<Period> {
+        let is_long = self.left.unwrap_or(now).since(self.sent) >= LONG_WAIT;
+        (is_long && !self.has_failed()).then_some(Period {
+            start: self.sent,
+            end: self.left,
+        })
     }
 
     pub fn has_failed(&self) -> bool {

@@ -402,7 +402,7 @@ fn charts_mark_both_leaving_and_rejoining_the_isr() {
 }
 
 #[test]
-fn charts_show_a_duplicate_and_each_followers_lag() {
+fn charts_show_a_duplicate_and_the_followers_lag() {
     let run = run(include_str!("../../../../scenarios/input-lost-response.hw"));
     let summary = views(&[&run], None)
         .1
@@ -410,7 +410,7 @@ fn charts_show_a_duplicate_and_each_followers_lag() {
         .replace('\u{a0}', " ");
     assert!(summary.contains("appended again"), "{summary}");
     assert!(
-        summary.contains("Follower HW lag: Broker 2: HW 1 behind, Broker 3: HW 1 behind"),
+        summary.contains("Follower HW lag: HW 1 behind is normal"),
         "{summary}"
     );
 }
@@ -464,7 +464,7 @@ fn chart_words(script: &str) -> String {
 fn charts_show_a_stop_that_is_no_outage_of_the_partition() {
     let words =
         chart_words("set client=java / at 1s cut producer 1 / at 2s produce / at 6s heal-all");
-    assert!(words.contains("writes stop for 5"), "{words}");
+    assert!(words.contains("Producer acks: stopped for 5 s"), "{words}");
 }
 
 #[test]

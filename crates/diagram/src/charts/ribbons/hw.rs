@@ -194,8 +194,13 @@ pub(super) fn periods(source: &Source<'_>) -> Vec<HwPeriod> {
     let is_counted = replicas.iter().any(|it| !it.by.is_isr_full);
     let periods = divide(changes.into_iter(), timeline.end, |from, to| {
         let state = state_in(from, to);
-        let has_count = is_counted && matches!(state, HwState::Rising | HwState::Still);
-        (state, has_count.then(|| value_at(&replicas, from).in_sync))
+        let replicas = value_at(&replicas, from);
+        let has_count = match state {
+            HwState::Rising | HwState::Still => is_counted,
+            HwState::WaitsFor(_) | HwState::SlowedBy(_) => !replicas.is_isr_full,
+            _ => false,
+        };
+        (state, has_count.then_some(replicas.in_sync))
     });
     rises.judge(periods)
 }

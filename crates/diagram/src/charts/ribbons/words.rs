@@ -106,6 +106,9 @@ fn hw_facts(state: &HwState, in_sync: Option<usize>, text: &Text) -> Vec<Fact> {
         wordings.insert(0, explained);
         wordings.push(stuck);
     }
+    if let Some(count) = count {
+        wordings.insert(0, format!("{} ({count})", wordings[0]));
+    }
     vec![Fact::notable(wordings)]
 }
 

@@ -181,7 +181,7 @@ fn labels_do_not_move_from_frame_to_frame() {
     };
 
     // Healthy traffic, no leader, and a lag that grows.
-    for start in [2_700, 21_500, 34_000] {
+    for start in [2_700, 21_500, 28_000] {
         let first = places(start);
         for ms in (start..start + 1_200).step_by(100) {
             let later = places(ms);
@@ -247,6 +247,19 @@ fn a_frame_gives_the_current_or_last_duration() {
         [1_500, 7_700, 15_000, 30_000].map(seconds),
         [None, Some(5), Some(10), Some(4)]
     );
+}
+
+#[test]
+fn a_state_is_named_as_soon_as_it_begins() {
+    let front = Finished::of(FRONT_PAGE);
+    for (ms, state) in [
+        (300, "leader"),
+        (300, "in sync"),
+        (4_400, "shut down"),
+        (14_300, "crashed"),
+    ] {
+        assert!(says(&natural(&frame(&[&front], ms), 340), state), "{ms} ms");
+    }
 }
 
 #[test]

@@ -139,9 +139,12 @@ fn a_partition_without_a_leader_names_its_unavailable_elr() {
 fn followers_are_not_blamed_for_the_hw_of_a_leader_that_is_cut_off() {
     let session = incident("", "at 5s pause-fetch 2 / at 20s isolate 1");
     let [before, after] = [15_000, 25_000].map(|ms| live_charts(&session, ms));
-    assert!(before.contains("HW: waits for broker 2;"), "{before}");
     assert!(
-        after.contains("HW: waits for broker 2, leader cut off;"),
+        before.contains("HW: stuck: waits for broker 2;"),
+        "{before}"
+    );
+    assert!(
+        after.contains("HW: stuck: waits for broker 2, stuck: leader cut off;"),
         "{after}"
     );
 }
