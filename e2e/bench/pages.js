@@ -33,7 +33,7 @@ export function lessonLanes() {
   return withPage({}, async (page) => {
     await page.goto("./lessons/en/how-long-is-a-failover/?step=3");
     await page.locator("html[data-app=ready]").waitFor();
-    const lanes = page.getByRole("slider", { name: /^Charts A/ });
+    const lanes = page.getByRole("slider", { name: /^Charts:? A/ });
     const opening = await lanes.getAttribute("aria-valuenow");
     const time = await lanes.evaluate(frameTime);
     if ((await lanes.getAttribute("aria-valuenow")) === opening) throw new Error("dragging did not move the playhead");

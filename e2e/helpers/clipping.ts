@@ -12,8 +12,8 @@ export const clippedText = (scope: Page | FrameLocator): Promise<string[]> =>
     const caption = main.querySelector(".widget .player-caption");
     const mayHideRows = (box: Element) =>
       box.matches("[data-cut]")
-        ? hasRestButton && !box.matches(".tl-charts")
-        : box.matches(".timelines-scroll:not(.tl-charts), .messages-scroll") && getComputedStyle(box).overflowY === "auto" && box.clientHeight >= TALL;
+        ? hasRestButton && !box.matches(".chart-box")
+        : box.matches(".timelines-scroll, .messages-scroll") && getComputedStyle(box).overflowY === "auto" && box.clientHeight >= TALL;
 
     const fault = (parent: Element, line: DOMRect): string | undefined => {
       // A line's box is a little taller than its letters.

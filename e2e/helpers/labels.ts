@@ -1,8 +1,8 @@
 // Finds text in the timelines and the cluster that is clipped, covered or outside its lane.
-import type { Page } from "@playwright/test";
+import type { Locator, Page } from "@playwright/test";
 
 export const labelFaults = (page: Page): Promise<string[]> =>
-  page.locator(".timelines-scroll, .chart-panel, .front-charts").first().evaluate((root) => {
+  page.locator(".timelines-scroll, .chart-view, .front-charts").first().evaluate((root) => {
     root.scrollTo(0, 0);
     const faults: string[] = [];
     // With many brokers the lanes scroll under the clients' lanes by design.
@@ -16,9 +16,9 @@ export const labelFaults = (page: Page): Promise<string[]> =>
     for (let node = walker.nextNode(); node; node = walker.nextNode()) {
       const [text, parent] = [node.textContent?.trim(), node.parentElement];
       if (!text || !parent || isClipped(parent)) continue;
-      // The lab's line of values is a tooltip.
+      // The line of values is a tooltip.
       if (parent.closest("[hidden], .unseen, .chart-values")) continue;
-      if (parent.closest(".tl-pair .tl-side, .seg + * .tl-chart, .seg")?.checkVisibility() === false) continue;
+      if (parent.closest(".tl-pair .tl-side, .seg")?.checkVisibility() === false) continue;
       const range = document.createRange();
       range.selectNode(node);
       // A range ignores that SVG narrows a text to its `textLength`.
@@ -41,6 +41,26 @@ export const labelFaults = (page: Page): Promise<string[]> =>
     }
     if (lines.length < 4) faults.push("almost nothing is drawn");
     return faults;
+  });
+
+/** Lists the words of a drawing of the charts that a line, a dot or the playhead crosses. */
+export const crossedWords = (charts: Locator): Promise<string[]> =>
+  charts.evaluate((plot) => {
+    const origin = plot.getBoundingClientRect();
+    const strokes = ".chart-turn, .chart-line, .chart-grid, .chart-axis, .chart-release, .chart-dots, .chart-crosses";
+    const points = [...plot.querySelectorAll<SVGPathElement>(strokes)].flatMap((path) =>
+      Array.from({ length: path.getTotalLength() / 2 + 1 }, (_, step) => path.getPointAtLength(2 * step)),
+    );
+    const playhead = [...plot.querySelectorAll("i b")].map((piece) => piece.getBoundingClientRect());
+
+    const isCrossed = (text: Element) => {
+      const box = text.getBoundingClientRect();
+      // A line's box is a little taller than its letters.
+      const [top, bottom] = [box.top + 2, box.bottom - 2];
+      const has = ({ x, y }: DOMPoint) => box.left < origin.x + x && origin.x + x < box.right && top < origin.y + y && origin.y + y < bottom;
+      return points.some(has) || playhead.some((piece) => box.left < piece.right && piece.left < box.right && top < piece.bottom && piece.top < bottom);
+    };
+    return [...plot.querySelectorAll("text")].filter(isCrossed).map((text) => text.textContent);
   });
 
 /** Lists the text of the cluster views on a page that a control, a message or other text covers. */

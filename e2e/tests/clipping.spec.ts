@@ -80,23 +80,22 @@ test("the check notices a control over a name", async ({ page }) => {
   expect(await coveredClusterText(page)).toContain("Producer / Send a record");
 });
 
-test("on a short screen Charts keeps its strips and the three timelines, also in A/B", async ({ page }) => {
+test("on a short screen Charts has the four tracks of A and B on one axis", async ({ page }) => {
   await page.setViewportSize(LAPTOP);
   await open(page, `?${LOSS}&b.acks=all&view=charts&v=1`);
   await scrollToPanel(page);
-  for (const [side, letter] of ["A", "B"].entries()) {
-    const charts = timelines(page).getByRole("slider").nth(side);
-    await expect(charts).toBeInViewport({ ratio: 0.99 });
-    await expect(charts).toContainText(new RegExp(`${letter} Producer acks.*${letter} Follower HW lag.*${letter} Consumer visibility`));
-    await expect(charts.getByText("100 s", { exact: true })).toHaveCount(3);
-  }
-  await expect(timelines(page).getByText(/^crashed/).first()).toBeInViewport();
+  const charts = timelines(page).getByRole("slider");
+  await expect(charts).toBeInViewport({ ratio: 0.99 });
+  await expect(charts.locator(".chart-title")).toHaveText(["Brokers", "Producer acks", "Follower HW lag", "Consumer visibility"]);
+  for (const name of ["A: acks=1", "B: acks=all"]) await expect(charts.getByText(name)).toHaveCount(4);
+  await expect(charts.getByText("100 s", { exact: true })).toHaveCount(1);
+  await expect(charts.getByText(/^crashed/).first()).toBeInViewport();
 });
 
-test("on a short screen Charts has a lane for each of six brokers", async ({ page }) => {
+test("on a short screen Charts has a ribbon for each of six brokers", async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 540 });
   await open(page, "?script=set_replicas=1,2,3,4,5,6~0_produce~1s_kill_1,2,3,4,5,6&view=charts&v=1");
-  for (const name of [/^HW$/, /^B(roker )?1$/, /^B(roker )?6$/]) {
+  for (const name of [/^Leader's HW$/, /^Broker 1$/, /^Broker 6$/]) {
     await timelines(page).getByText(name).scrollIntoViewIfNeeded();
     await expect(timelines(page).getByText(name)).toBeInViewport({ ratio: 0.99 });
   }

@@ -64,7 +64,7 @@ test("a finished experiment stays finished after a reload, also if a later attem
     await ready(page);
     const section = await scrollToExperiment(page);
     await expect(task(page)).toContainText("The experiment is done.");
-    await expect(section.getByText("A flat line is an outage.")).toBeVisible();
+    await expect(section.getByText("The amber gap in the dots is an outage.")).toBeVisible();
   };
   await start(page, "first-ten-minutes");
   await press(page, clock, "Crash", 1);

@@ -112,7 +112,7 @@ for (const viewport of [{ width: 1366, height: 650 }, { width: 390, height: 664 
 
 test("Play goes on after the end, and Reset starts the task over", async ({ page, clock }) => {
   const section = await openExperiment(page, "first-ten-minutes");
-  const done = section.getByText("A flat line is an outage.");
+  const done = section.getByText("The amber gap in the dots is an outage.");
   await button(section, "Show me").click();
   await section.getByLabel("Speed").selectOption("8");
   await playUntil(clock, done);

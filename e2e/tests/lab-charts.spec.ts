@@ -9,9 +9,9 @@ const slider = (page: Page) => timelines(page).getByRole("slider");
 test("the keyboard, the pointer and the playhead agree across a fold", async ({ page }) => {
   await open(page, FOLDED);
   const charts = slider(page);
-  await expect(charts.getByText(/^10\.1\ss later$/)).toHaveCount(3);
+  await expect(charts.getByText(/^10\.1\ss later$/)).toHaveCount(1);
   await charts.scrollIntoViewIfNeeded();
-  const fold = await box(charts.locator(".chart-fold").first());
+  const fold = await box(charts.locator(".chart-axis.chart-dashed").first());
   const line = async () => (await box(charts.locator(".tl-playhead b").first())).x;
 
   await charts.press("Home");

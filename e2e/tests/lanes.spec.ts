@@ -25,7 +25,7 @@ test("the lanes keep a duration secret, grow as the step plays, and then give it
   await expect(page.locator(".tl-handle")).toHaveCount(0);
 
   await page.getByRole("button", { name: "Show me" }).click();
-  const bar = stillLanes(page).locator(".chart-bar.chart-warning");
+  const bar = stillLanes(page).locator(".chart-warning:is(.chart-bar, .chart-outlined)");
   const lengths = new Set<number>();
   while (lengths.size < 3) {
     await clock.advance(100);
@@ -81,8 +81,8 @@ test("a comparison has A's lanes beside B's on one scale", async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 650 });
   await openPlayedComparison(page);
   const [a, b] = [lanes(page).first(), lanes(page).last()];
-  await expect(a).toHaveAccessibleName(/^Charts A.*m2: 13\ss/);
-  await expect(b).toHaveAccessibleName(/^Charts B.*m2: 8\sms/);
+  await expect(a).toHaveAccessibleName(/^Charts: A.*m2: 13\ss/);
+  await expect(b).toHaveAccessibleName(/^Charts: B.*m2: 8\sms/);
   await expect(b).toHaveAttribute("aria-valuemax", String(await a.getAttribute("aria-valuemax")));
   expect((await a.boundingBox())?.y).toBe((await b.boundingBox())?.y);
   await expect(b).toBeInViewport({ ratio: 1 });

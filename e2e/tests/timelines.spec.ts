@@ -14,7 +14,7 @@ const row = (page: Page, time: string) =>
 async function expectReadable(page: Page, query: string): Promise<number> {
   await open(page, `?${query}&at=0&v=1`);
   let labels = 0;
-  for (const [index, view] of [".chart-panel", ".story", ".tl-steps"].entries()) {
+  for (const [index, view] of [".chart-view", ".story", ".tl-steps"].entries()) {
     await page.getByRole("tab").nth(index).click();
     await expect(page.locator(view)).toBeVisible();
     labels = await page.locator(".tl-label").count();
@@ -100,9 +100,9 @@ test("paused Charts reveal no later loss, and hold their layout when it happens"
   const charts = timelines(page).getByRole("slider");
   const lastTitle = charts.getByText("Consumer visibility");
   const before = await box(lastTitle);
-  const axis = await box(charts.locator(".chart-axis").first());
+  const axis = await box(charts.locator(".chart-grid"));
   const left = axis.x - (await box(charts)).x;
-  const at = (fraction: number) => ({ position: { x: left + axis.width * fraction, y: 100 } });
+  const at = (fraction: number) => ({ position: { x: left + axis.width * fraction, y: 85 } });
 
   await charts.click(at(0.5));
   await expect(charts).toContainText(/\d+ waiting/);
@@ -121,14 +121,14 @@ test("paused Charts reveal no later loss, and hold their layout when it happens"
   await expect(charts).toHaveAttribute("aria-valuenow", String(now + 500));
 });
 
-test("Charts has a lane for each broker, and pointing at the lanes gives their values", async ({ page }) => {
+test("Charts has a ribbon for each broker, and pointing at the plot gives their values", async ({ page }) => {
   await open(page, "?scenario=four-toggles-traffic&v=1");
-  for (const name of [/^HW$/, /^B(roker )?1$/, /^B(roker )?2$/, /^B(roker )?3$/]) await expect(timelines(page).getByText(name)).toBeInViewport();
+  for (const name of [/^Leader's HW$/, /^Broker 1$/, /^Broker 2$/, /^Broker 3$/]) await expect(timelines(page).getByText(name)).toBeInViewport();
   const charts = timelines(page).getByRole("slider");
   const lag = await box(charts.getByText("10 not copied"));
   await page.mouse.move(lag.x + lag.width - 2, lag.y);
   await expect(charts).toHaveAttribute("aria-valuetext", /Broker 2: shut down, HW lag 11/);
-  await expect(charts.locator(".tl-playhead:has(b)")).toHaveCount(3);
+  await expect(charts.locator(".tl-playhead:has(b)")).toHaveCount(1);
 });
 
 test("Charts repeats the answer's durations, and draws no playhead beyond its axis", async ({ page }) => {
