@@ -14,7 +14,8 @@ const COLUMN = { filler: 0, style: "body { max-width: 700px } main { padding-bot
 
 type Scope = FrameLocator | Locator;
 const button = (within: Scope, name: string) => within.getByRole("button", { name, exact: true });
-const broker = (within: Scope, id: number) => within.getByRole("group", { name: `Broker ${id}`, exact: true });
+// The logs have a group for each broker too, further down.
+const broker = (within: Scope, id: number) => within.getByRole("group", { name: `Broker ${id}`, exact: true }).first();
 const player = (within: Scope) => within.getByRole("group", { name: "Playback" });
 const cause = (within: Scope) => within.getByRole("status", { name: "Present cause" });
 const experiment = (page: Page) => page.getByRole("region", { name: /^Experiment/ });
@@ -31,7 +32,7 @@ for (const [column, reserved] of [[700, 860], [358, 960]] as const) {
       expect(await height(page)).toBe(reserved);
       expect(await broker(inside, 3).boundingBox()).toEqual(place);
     };
-    await expect(cause(inside)).toContainText("Try crashing the leader");
+    await expect(inside.getByRole("status", { name: "Hint" })).toContainText("Try crashing the leader");
     expect(await seconds(inside)).toBe(OPENING);
     await expectSteady();
 
@@ -45,9 +46,7 @@ for (const [column, reserved] of [[700, 860], [358, 960]] as const) {
     await expectSteady();
     await expectAccessible(page);
 
-    await expect(verdict(inside)).toContainText("3 of 3");
     await toggle(inside, "acks", "1").check();
-    await expect(verdict(inside)).toContainText("1 of 3");
     await expect(inside.getByText("Written for the original settings")).toHaveCount(0);
     await expect(button(broker(inside, 1), "Restart")).toBeVisible();
     await expectSteady();
@@ -63,36 +62,44 @@ for (const [column, reserved] of [[700, 860], [358, 960]] as const) {
     await expect(verdict(inside)).toContainText("Full verdict");
     await fits(page);
     expect(await height(page)).toBe(reserved);
+    expect(await layoutShift(page)).toBeLessThan(0.005);
 
+    await button(inside, "Full verdict").click();
+    await expect(inside.getByText("1 of 3 brokers had it")).toBeVisible();
     await button(inside, "Reset").click();
     await expect(toggle(inside, "acks", "all")).toBeChecked();
     await expect(button(broker(inside, 1), "Crash")).toBeVisible();
     expect(await seconds(inside)).toBe(OPENING);
     await expectSteady();
-    expect(await layoutShift(page)).toBeLessThan(0.005);
   });
 }
 
-test("the keyboard breaks and repairs the cluster in a plain iframe", async ({ page, clock, site }) => {
-  const url = site.at(`embed.html${TRAFFIC.replace("&v=1", "&buttons=crash&v=1")}`);
+test("the keyboard loses records, saves them and repairs the cluster in a plain iframe", async ({ page, clock, site }) => {
+  const url = site.at(`embed.html${TRAFFIC.replace("&v=1", "&buttons=crash,pause&v=1")}`);
   await page.goto(site.put("/", post(`<iframe src="${url}" title="Cluster" style="width:100%;height:860px;border:0"></iframe>`, COLUMN)));
   const inside = page.frameLocator("iframe");
   await ready(inside);
   await expect(inside.getByRole("main")).toHaveJSProperty("offsetHeight", 860);
-  const tabTo = async (target: Locator) => {
-    for (let count = 0; count < 30 && !(await target.evaluate((node) => node.matches(":focus"))); count++) await page.keyboard.press("Tab");
+  const press = async (target: Locator, key: string, tab = "Tab") => {
+    for (let count = 0; count < 30 && !(await target.evaluate((node) => node.matches(":focus"))); count++) await page.keyboard.press(tab);
     await expect(target).toBeFocused();
+    await page.keyboard.press(key);
   };
 
-  await tabTo(button(broker(inside, 1), "Crash"));
-  await page.keyboard.press("Enter");
+  await press(toggle(inside, "acks", "all"), "ArrowLeft");
+  await press(button(broker(inside, 2), "Stall"), "Enter");
+  await expect(button(broker(inside, 2), "Resume")).toBeFocused();
+  await clock.advance(3_000);
+  await press(button(broker(inside, 1), "Crash"), "Enter", "Shift+Tab");
   await expect(button(broker(inside, 1), "Restart")).toBeFocused();
-  await clock.advance(2_000);
-  await expect(cause(inside)).toContainText("new leader");
-  await page.keyboard.press("Enter");
+  await clock.advance(11_000);
+  await expect(verdict(inside)).toContainText(/\d+ records lost/);
+
+  await press(toggle(inside, "acks", "1"), "ArrowRight", "Shift+Tab");
+  await expect(verdict(inside)).toContainText(/No loss.*With acks=all/);
+  await press(button(broker(inside, 1), "Restart"), "Enter");
   await expect(button(broker(inside, 1), "Crash")).toBeFocused();
-  await tabTo(button(inside, "Reset"));
-  await page.keyboard.press("Space");
+  await press(button(inside, "Reset"), "Space");
   await expect(button(inside, "Play")).toBeVisible();
 });
 
@@ -131,7 +138,7 @@ test("Share makes a figure that readers can break, if its script has traffic", a
   expect(await snippetOf(dialog)).toContain('height="620,1040"');
   expect(await shiftOfLateLoad(page, site, await snippetOf(dialog))).toBeLessThan(0.005);
   await expect(widget(page).getByRole("radiogroup")).toHaveCount(4);
-  await expect(widget(page).getByRole("group", { name: "Timelines" }).getByRole("img")).toHaveAccessibleName(/Producer acks.*Follower HW lag.*Consumer visibility/);
+  await expect(widget(page).getByRole("group", { name: "Timelines" }).getByRole("slider")).toHaveAccessibleName(/Producer acks.*Follower HW lag.*Consumer visibility/);
   await button(broker(widget(page), 3), "Stall").click();
   await clock.advance(2_000);
   await expect(cause(widget(page))).toContainText("broker 3");
@@ -188,7 +195,8 @@ test("an embedded lesson's experiment is the one-screen figure", async ({ page, 
   await lesson.getByRole("list", { name: "Steps" }).getByRole("link").last().click();
   const section = lesson.getByRole("region", { name: /^Experiment/ });
   await section.getByRole("heading").evaluate((heading) => heading.scrollIntoView());
-  await expect(section.getByRole("status", { name: "Verdict" })).toContainText("Fewest copies at an ack");
+  await expect(section.getByRole("status", { name: "Verdict" })).toContainText("No loss");
+  await expect(button(section.getByRole("group", { name: "Timelines" }), "Crash")).toHaveCount(3);
   expect((await section.boundingBox())?.height).toBeLessThan(1000);
 });
 

@@ -95,11 +95,11 @@ for (const [place, path, name] of [
   });
 }
 
-test("a running cluster in a widget keeps its tiles above the reply", async ({ page }) => {
+test("a running cluster in a widget has its result above the reply", async ({ page }) => {
   await open(page, "embed.html?scenario=four-toggles-traffic&buttons=crash&v=1");
   await button(page, "Skip to the end").click();
   await toggle(page, "ELR", "on").check();
-  await expect(verdict(page)).toContainText(/nothing lost.*before, with ELR off: 10\srecords lost/);
+  await expect(verdict(page)).toContainText(/^Nothing lost/);
   await expect(presentCause(page)).toContainText("With ELR on, broker 3 stayed eligible");
 });
 

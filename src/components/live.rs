@@ -36,9 +36,8 @@ fn causes_of_runs(lab: Lab, describe: impl Fn(Side) -> Cause) -> Vec<CauseOfRun>
     }
 }
 
-/// Derives the words under the tiles: the reply to a flip, or else each run's cause. With
-/// `suggests_fault`, live play also says what to try until the first fault.
-pub fn use_causes(suggests_fault: bool) -> Memo<Vec<CauseOfRun>> {
+/// Derives the words under the tiles: the reply to a flip, or else each run's cause.
+pub fn use_causes() -> Memo<Vec<CauseOfRun>> {
     let lab = use_lab();
     let text = use_run_text();
 
@@ -50,12 +49,9 @@ pub fn use_causes(suggests_fault: bool) -> Memo<Vec<CauseOfRun>> {
         let text = &text.get();
         let result = lab.result(side);
         let present = Present::new(text, &result, now);
-        let suggestion =
-            (suggests_fault && present.is_before_any_fault()).then(|| say!(text, LiveTryFault));
-
         let has_ended = lab.peek(Session::has_traffic_ended);
         let ending = has_ended.then(|| say!(text, NowTrafficEnded));
-        let sentences = std::iter::once(present.cause()).chain(ending.or(suggestion));
+        let sentences = std::iter::once(present.cause()).chain(ending);
         Cause {
             words: text.sentences(sentences.filter(|sentence| !sentence.is_empty())),
             is_counting: present.is_counting(),
@@ -88,7 +84,7 @@ pub fn use_causes(suggests_fault: bool) -> Memo<Vec<CauseOfRun>> {
 #[component]
 pub fn PresentCause() -> impl IntoView {
     let text = use_text();
-    let lines = use_causes(false);
+    let lines = use_causes();
 
     let node = NodeRef::<Div>::new();
     let is_open = RwSignal::new(false);
@@ -101,7 +97,7 @@ pub fn PresentCause() -> impl IntoView {
     };
     shrink_to_fit(node, restore, move |line, _| {
         has_folded.set(true);
-        fold_last(line, ".running-sentence ~ .running-sentence")
+        fold_last(line, ".sentence ~ .sentence")
     });
 
     view! {
@@ -124,14 +120,14 @@ pub fn PresentCause() -> impl IntoView {
 }
 
 /// Gives each sentence its own element, so that it can be folded.
-pub fn cause_by_sentence((mut letter, cause): CauseOfRun) -> impl IntoView {
+fn cause_by_sentence((mut letter, cause): CauseOfRun) -> impl IntoView {
     let Cause { words, is_counting } = cause;
     let sentences = highwater_i18n::answer::split_sentences(&words).map(|sentence| {
         let letter = letter
             .take()
             .map(|letter| view! { <b class="run-letter">{letter}</b>" " });
         let sentence = with_non_breaking_durations(sentence);
-        view! { <span class="running-sentence">{letter}{sentence}</span> }
+        view! { <span class="sentence">{letter}{sentence}</span> }
     });
     view! { <span aria-live=is_counting.then_some("off")>{sentences.collect_view()}" "</span> }
 }

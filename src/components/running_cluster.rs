@@ -1,20 +1,20 @@
-//! A cluster under traffic that the reader of a post or a lesson can break. It only arranges the
-//! lab's own components.
+//! A cluster under traffic that the reader of a post or a lesson can break: a result, the toggles
+//! and the timelines, with the buttons on the brokers. It only arranges the lab's own components.
 
 mod answer;
+mod logs;
 
 use highwater_diagram::part::Parts;
-use highwater_diagram::view::Panel;
 use highwater_i18n::say;
 use highwater_i18n::warnings::WarningSeverity;
-use highwater_lab::controls::{Buttons, Controls};
+use highwater_lab::controls::Buttons;
 use highwater_lab::session::Session;
 use highwater_lab::toggle::Toggle;
 use leptos::html::Div;
 use leptos::prelude::*;
 
 use self::answer::RunningAnswer;
-use super::cluster::ClusterView;
+use self::logs::Logs;
 use super::playback::CompactPlayback;
 use super::run_warnings::RunWarnings;
 use super::timelines::charts::ChartsView;
@@ -31,14 +31,17 @@ pub fn RunningCluster(
     original: StoredValue<Session>,
     buttons: Buttons,
     toggles: Vec<Toggle>,
-    /// The charts, and the details of the brokers' cards.
+    /// The timelines, and the details of the logs.
     parts: Parts,
-    /// Whether to show the tiles and the present cause.
-    #[prop(default = true)]
-    has_answer: bool,
-    /// Whether to suggest a crash or a stall.
+    #[prop(default = true)] has_answer: bool,
+    /// Whether the answer ends in what to try next.
     #[prop(optional)]
-    suggests_fault: bool,
+    has_hints: bool,
+    /// Shows the logs even if the parent's height has no room for them.
+    #[prop(optional)]
+    has_logs: bool,
+    /// The rest of the last line.
+    children: Children,
 ) -> impl IntoView {
     let lab = use_lab();
     let text = use_text();
@@ -57,23 +60,24 @@ pub fn RunningCluster(
         lab.reset_to(original.get_value());
     };
 
-    let charts = Panel::ALL.iter().filter(|it| parts.has(**it)).count();
-    let runs = original.read_value().runs().count();
-    let replicas = original.read_value().scenario().all_replicas().len();
-    let counts = format!("--charts:{charts};--runs:{runs};--replicas:{replicas}");
+    let has_acks = toggles.contains(&Toggle::Acks);
+    let hint = lab.select(move |it| has_hints.then(|| it.hint(text, buttons, has_acks))?);
+    let spare = RwSignal::new(0);
+    let are_logs_open = RwSignal::new(false);
+
     view! {
-        <div class="running" style=counts node_ref=node>
+        <div
+            class="running"
+            class:running-enlarged=move || is_open.get() || are_logs_open.get()
+            node_ref=node
+        >
+            {has_answer.then(|| view! { <RunningAnswer hint is_open /> })}
             {(!toggles.is_empty()).then(|| view! { <Toggles which=toggles names_run=true /> })}
-            {has_answer.then(|| view! { <RunningAnswer suggests_fault is_open /> })}
-            <div class="running-stage">
-                <ClusterView controls=Controls::Only(buttons) parts=parts.with_rows_only() />
-                <CompactPlayback is_suspended=Signal::derive(move || !is_on_screen.get())>
-                    <button type="button" class="btn" on:click=reset>
-                        {say!(text, LessonReset)}
-                    </button>
-                </CompactPlayback>
-                <ChartsView panels=parts has_switch=true />
-            </div>
+            <ChartsView panels=parts has_switch=true buttons spare />
+            <CompactPlayback is_suspended=Signal::derive(move || !is_on_screen.get())>
+                <button type="button" class="btn" on:click=reset>{say!(text, LessonReset)}</button>
+            </CompactPlayback>
+            <Logs parts has_logs spare is_open=are_logs_open is_frozen=is_open>{children()}</Logs>
             <RunWarnings only=WarningSeverity::Warning />
         </div>
     }

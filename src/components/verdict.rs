@@ -52,7 +52,7 @@ pub fn Verdict() -> impl IntoView {
 fn Explanation(progress: Memo<Option<Progress>>) -> impl IntoView {
     let lab = use_lab();
     let has_errors = lab.select(|session| !session.errors().is_empty());
-    let causes = use_causes(false);
+    let causes = use_causes();
     let is_open = RwSignal::new(false);
 
     let line = |(letter, cause): CauseOfRun| {

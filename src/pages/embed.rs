@@ -11,10 +11,9 @@ mod table;
 use highwater_diagram::part::FigurePart;
 use highwater_i18n::say;
 use highwater_i18n::warnings::WarningSeverity;
-use highwater_lab::controls::Button;
 use highwater_lab::export::{missing_retries, shared_settings};
 use highwater_lab::figure::{AnswerLength, SceneTitles};
-use highwater_lab::link::widget::{NARROW_BREAKPOINT, caption_lines};
+use highwater_lab::link::widget::{Height, NARROW_BREAKPOINT, caption_lines};
 use highwater_lab::question;
 use highwater_lab::session::{Session, naming};
 use highwater_lab::toggle::Toggle;
@@ -81,7 +80,7 @@ pub fn EmbedPage(
         if has_buttons {
             // The caption says what to press, so it comes first.
             return view! {
-                <div class="widget-head">{heading}<Footer widget can_expand=false /></div>
+                <div class="widget-head">{heading}<OpenInLab widget /></div>
                 <Caption widget />
                 <RunningContent widget />
             }
@@ -134,19 +133,22 @@ fn provide_scene_titles(widget: Widget) {
 
 #[component]
 fn RunningContent(widget: Widget) -> impl IntoView {
-    let figure = widget.options.get_value().figure;
-    let buttons = figure.buttons;
-    let suggests_fault = buttons.has(Button::Crash) && buttons.has(Button::Pause);
+    let options = widget.options.get_value();
+    let figure = options.figure;
+    let has_logs = options.height == Height::Content && figure.parts.has(FigurePart::Cluster);
 
     view! {
         <RunningCluster
             original=widget.original
-            buttons
+            buttons=figure.buttons
             toggles=figure.controls
             parts=figure.parts
             has_answer=figure.answer.is_shown()
-            suggests_fault
-        />
+            has_hints=true
+            has_logs
+        >
+            <Credit widget />
+        </RunningCluster>
     }
 }
 
@@ -267,8 +269,38 @@ fn Prediction(widget: Widget) -> impl IntoView {
 
 #[component]
 fn Footer(widget: Widget, can_expand: bool) -> impl IntoView {
-    let lab = widget.lab;
     let expanded = widget.expanded;
+    let text = use_text();
+    view! {
+        <p class="widget-footer">
+            <button
+                type="button"
+                class="btn widget-all"
+                hidden=!can_expand
+                aria-expanded=move || expanded.get().to_string()
+                on:click=move |_| expanded.set(!expanded.get())
+            >
+                {move || if expanded.get() { say!(text, WidgetShowLess) } else { say!(text, WidgetShowAll) }}
+            </button>
+            <OpenInLab widget />
+            <Credit widget />
+        </p>
+    }
+}
+
+#[component]
+fn OpenInLab(widget: Widget) -> impl IntoView {
+    let text = use_text();
+    let address =
+        move |session: &Session| assets::lab_link(&widget.lab_link(session, text.locale().tag()));
+    assets::lab_link("")
+        .map(|_| view! { <LabLink lab=widget.lab address label=say!(text, OpenInLab) /> })
+}
+
+/// Names the release, and the settings without which the figure would mislead.
+#[component]
+fn Credit(widget: Widget) -> impl IntoView {
+    let lab = widget.lab;
     let text = use_text();
 
     // The cluster view depends on `acks` but does not name it, so name it here unless a toggle
@@ -289,34 +321,17 @@ fn Footer(widget: Widget, can_expand: bool) -> impl IntoView {
         None => lab.with_content(|session| missing_retries(&session.runs().collect::<Vec<_>>())),
     });
 
-    let address =
-        move |session: &Session| assets::lab_link(&widget.lab_link(session, text.locale().tag()));
-
     view! {
-        <p class="widget-footer">
-            <button
-                type="button"
-                class="btn widget-all"
-                hidden=!can_expand
-                aria-expanded=move || expanded.get().to_string()
-                on:click=move |_| expanded.set(!expanded.get())
-            >
-                {move || if expanded.get() { say!(text, WidgetShowLess) } else { say!(text, WidgetShowAll) }}
-            </button>
-            {assets::lab_link("").map(|_| view! {
-                <LabLink lab address label=say!(text, OpenInLab) />
-            })}
-            <span>
-                {acks}
-                {move || retries.get().map(|setting| setting + " · ")}
-                {move || match widget.shared_release() {
-                    Some(release) => view! {
-                        <span class:widget-wide-only=move || retries.read().is_some()>"Highwater · "</span>
-                        {format!("Kafka {release}")}
-                    }.into_any(),
-                    None => "Highwater".into_any(),
-                }}
-            </span>
-        </p>
+        <span class="widget-credit">
+            {acks}
+            {move || retries.get().map(|setting| setting + " · ")}
+            {move || match widget.shared_release() {
+                Some(release) => view! {
+                    <span class:widget-wide-only=move || retries.read().is_some()>"Highwater · "</span>
+                    {format!("Kafka {release}")}
+                }.into_any(),
+                None => "Highwater".into_any(),
+            }}
+        </span>
     }
 }

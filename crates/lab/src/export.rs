@@ -12,7 +12,7 @@ mod settings;
 mod table;
 
 use highwater_diagram::file::SvgFile;
-use highwater_diagram::part::PartView;
+use highwater_diagram::part::{FigurePart, PartView};
 use highwater_diagram::picture::{Figure, TextStyle};
 use highwater_diagram::side::Side;
 use highwater_i18n::{Text, say};
@@ -106,6 +106,7 @@ impl Export {
         still.figure.buttons = Buttons::default();
         still.figure.answer = AnswerLength::Off;
         still.figure.parts = still.figure.parts.only(&[PartView::Timelines], &[]);
+        still.figure.parts.set(FigurePart::Cluster, true);
 
         let mut session = session.clone();
         // Seeking to the end leaves live play, whose pauses draw the messages in transit.

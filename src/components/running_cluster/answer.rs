@@ -1,59 +1,37 @@
-//! The tiles and their cause, in a fixed height. What does not fit is behind one disclosure.
+//! The lab's short answer and its hint, in a fixed height. The rest is behind one disclosure.
 
-use highwater_i18n::answer::Part;
 use highwater_i18n::say;
+use highwater_lab::short_answer::ShortAnswer;
 use leptos::html::Div;
 use leptos::prelude::*;
-use web_sys::Element;
 
 use crate::browser::fit::{fold_last, shrink_to_fit, unfold_all};
-use crate::components::live::{cause_by_sentence, use_causes};
-use crate::components::remark::{SettingChangeRemark, UndoFlip};
+use crate::components::remark::SettingChangeRemark;
 use crate::components::verdict::full::FullVerdict;
-use crate::components::verdict::tiles::{Tile, TileView};
-use crate::i18n::use_text;
+use crate::components::verdict::short::{ShortVerdict, use_short_answer};
+use crate::i18n::{use_run_text, use_text};
 use crate::store::use_lab;
-
-/// The parts that may be folded, least important first. Those of one kind fold from the end.
-const FOLDING_ORDER: [&str; 4] = [
-    ".running-sentence ~ .running-sentence",
-    ".answer small:not(:empty)",
-    ".running-sentence",
-    ".answer-before",
-];
 
 #[component]
 pub fn RunningAnswer(
-    /// Whether to say what to try, until the first fault.
-    suggests_fault: bool,
+    hint: Memo<Option<String>>,
     /// Whether the reader has opened the disclosure.
     is_open: RwSignal<bool>,
 ) -> impl IntoView {
     let lab = use_lab();
     let text = use_text();
-    let tiles = Part::ALL.map(|part| Tile::new(part, true));
-    let causes = use_causes(suggests_fault);
+    let run_text = use_run_text();
+    let answer = use_short_answer(move |session| ShortAnswer::for_lab(&run_text.get(), session));
 
+    // The clients' line repeats Charts and is not shown, so its changes need no new fitting.
+    let words = Memo::new(move |_| answer.with(|it| (it.results.clone(), it.reason.clone())));
     let node = NodeRef::<Div>::new();
-    let has_folded = RwSignal::new(false);
-    let overflows = RwSignal::new(false);
     let restore = move || {
-        tiles.into_iter().for_each(Tile::track);
-        let _ = (causes.get(), lab.is_live.get());
+        let _ = (words.get(), hint.get());
         unfold_all(node);
-        has_folded.set(false);
-        overflows.set(false);
         !is_open.get()
     };
-    let fold_next = move |answer: &Element, _| {
-        let has_shrunk = FOLDING_ORDER
-            .into_iter()
-            .any(|kind| fold_last(answer, kind));
-        has_folded.set(true);
-        overflows.set(!has_shrunk);
-        has_shrunk
-    };
-    shrink_to_fit(node, restore, fold_next);
+    shrink_to_fit(node, restore, |answer, _| fold_last(answer, ".sentence"));
 
     let label = move || match (is_open.get(), lab.is_live.get()) {
         (true, _) => say!(text, VerdictCollapse),
@@ -62,33 +40,24 @@ pub fn RunningAnswer(
     };
 
     view! {
-        <div
-            class="verdict"
-            class:running-open=move || is_open.get() || overflows.get()
-            role="status"
-            aria-label=say!(text, VerdictLabel)
-            node_ref=node
-        >
-            <dl class="answer">{tiles.map(|tile| view! { <TileView tile /> })}</dl>
-            <p class="running-cause">
-                <span role="status" aria-live="polite" aria-label=say!(text, LiveCauseLabel)>
-                    {move || causes.get().into_iter().map(cause_by_sentence).collect_view()}
-                </span>
-                <Show when=move || !lab.is_live.get()><UndoFlip /></Show>
+        <div class="running-answer" class:running-open=is_open node_ref=node>
+            <ShortVerdict answer>
                 <button
                     type="button"
                     class="link"
-                    hidden=move || lab.is_live.get() && !has_folded.get() && !is_open.get()
                     aria-expanded=move || is_open.get().to_string()
                     on:click=move |_| is_open.update(|open| *open = !*open)
                 >
                     {label}
                 </button>
-            </p>
-            <Show when=move || is_open.get() && !lab.is_live.get()>
-                <SettingChangeRemark />
-                <FullVerdict has_tiles=false />
-            </Show>
+            </ShortVerdict>
+            <p class="lab-hint" role="status" aria-label=say!(text, RecipeLabel)>{hint}</p>
         </div>
+        <Show when=move || is_open.get()>
+            <div class="verdict" class:verdict-pair=move || lab.run_b.read().is_some()>
+                <Show when=move || !lab.is_live.get()><SettingChangeRemark /></Show>
+                <FullVerdict />
+            </div>
+        </Show>
     }
 }

@@ -12,7 +12,7 @@ use crate::components::dialog::Dialog;
 use crate::components::remark::SettingChangeRemark;
 use crate::components::run_warnings::RunWarnings;
 use crate::components::verdict::full::FullVerdict;
-use crate::components::verdict::short::ShortVerdict;
+use crate::components::verdict::short::{ShortVerdict, use_short_answer};
 use crate::i18n::use_text;
 use crate::store::use_lab;
 
@@ -30,7 +30,7 @@ pub fn Answer(
 ) -> impl IntoView {
     let lab = use_lab();
     let text = use_text();
-    let answer = move |session: &Session| ShortAnswer::for_lab(text, session);
+    let answer = use_short_answer(move |session| ShortAnswer::for_lab(text, session));
     let progress = lab.select(|session| (!session.is_live()).then(|| session.progress()));
     let is_settled = move || progress.get().is_some_and(|it| it != Progress::Playing);
     let is_open = RwSignal::new(false);

@@ -107,15 +107,11 @@ fn DiagramOptions() -> impl IntoView {
     let share = use_share();
     let text = use_text();
     let form = share.form;
-    // A running cluster always has the brokers and Charts, and plays from its start.
+    // A running cluster always has Charts, and plays from its start.
     let has_buttons = Memo::new(move |_| form.read().figure.has_buttons());
     let views = move || {
-        let views = if has_buttons.get() {
-            &[PartView::Timelines]
-        } else {
-            PartView::IN_SHOW_ATTRIBUTE
-        };
-        FigurePart::of(views)
+        let all = FigurePart::of(PartView::IN_SHOW_ATTRIBUTE);
+        all.filter(|part| *part != FigurePart::Requests || !has_buttons.get())
             .map(figure_part_checkbox)
             .collect_view()
     };

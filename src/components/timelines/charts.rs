@@ -1,24 +1,27 @@
 //! The Charts view, in a box whose size CSS gives it.
 
+mod buttons;
 pub mod input;
 pub mod slider;
 
 use std::sync::Arc;
 
-use highwater_diagram::charts::{Charts, Frame};
+use highwater_diagram::charts::{Charts, Frame, Heights};
 use highwater_diagram::part::Parts;
 use highwater_diagram::side::Side;
 use highwater_i18n::say;
+use highwater_lab::controls::Buttons;
 use highwater_lab::session::{Session, views};
 use leptos::html::Div;
 use leptos::prelude::*;
 use web_sys::Element;
 
+use self::buttons::BrokerButtons;
 use self::input::ChartInput;
 use self::slider::ChartSlider;
 use super::run_choice::RunChoice;
 use super::{RunTimelines, use_timelines};
-use crate::browser::observe::use_size;
+use crate::browser::observe::{use_size, use_width};
 use crate::i18n::{use_run_text, use_text};
 use crate::store::{shared_memo, use_lab};
 
@@ -29,8 +32,8 @@ const SWITCH_BELOW: u32 = 560;
 
 /// Draws the runs of the [`Lab`](crate::store::Lab) in context.
 ///
-/// `.chart-box` has the drawing's `--least` and `--natural` height, and the drawing fills whatever
-/// height CSS chooses.
+/// CSS gets the drawing's `--least` and `--natural` height, and the drawing fills whatever height
+/// it chooses for `.chart-box`.
 #[component]
 pub fn ChartsView(
     /// The timelines below the brokers.
@@ -42,11 +45,19 @@ pub fn ChartsView(
     /// Shows one of two compared runs at a time if the view is narrow.
     #[prop(optional)]
     has_switch: bool,
+    /// The buttons beside each broker's ribbon.
+    #[prop(optional)]
+    buttons: Buttons,
+    /// Receives the px by which the box exceeds the drawing's natural height.
+    #[prop(optional)]
+    spare: Option<RwSignal<i32>>,
 ) -> impl IntoView {
     let lab = use_lab();
     let (timelines, charts) = use_charts(panels, folds_gap);
     let node = NodeRef::<Div>::new();
     let size = use_size(move || node.get().map(Element::from));
+    let buttons_node = NodeRef::<Div>::new();
+    let buttons_width = use_width(buttons_node);
     let is_measured = Signal::derive(move || size.get().0 != 0);
 
     let shown = RwSignal::new(Side::A);
@@ -59,26 +70,41 @@ pub fn ChartsView(
             width,
             height: Some(height),
             side: is_switched.get().then(|| shown.get()),
+            buttons_width: buttons_width.get(),
         },
     });
-    let heights = Memo::new(move |_| {
-        let heights = charts.read().heights(frame.get());
-        format!(
-            "--least:{}px;--natural:{}px",
-            heights.least, heights.natural
-        )
-    });
+    let heights = Memo::new(move |_| charts.read().heights(frame.get()));
+    if let Some(spare) = spare {
+        Effect::new(move || spare.set(size.get().1 as i32 - heights.get().natural as i32));
+    }
 
     let pointer = RwSignal::new(None);
     let input = ChartInput::new(charts, timelines, frame, pointer, Signal::stored(false));
+    let ribbons = Memo::new(move |_| input.drawing.read().areas[0].y.clone());
+    let style = move || {
+        let Heights { least, natural } = heights.get();
+        let (top, height) = ribbons.with(|y| (y.start, y.len()));
+        format!(
+            "--least:{least}px;--natural:{natural}px;--ribbons-top:{top}px;--ribbons-height:{height}px"
+        )
+    };
     let name = move || charts.read().name(shown.get()).to_owned();
 
     view! {
-        <div class="chart-view" class:tl-live=lab.is_live role="group" aria-label=say!(use_text(), TabTimelines)>
+        <div
+            class="chart-view"
+            class:tl-live=lab.is_live
+            style=style
+            role="group"
+            aria-label=say!(use_text(), TabTimelines)
+        >
+            {(!buttons.is_empty()).then(|| view! {
+                <div class="chart-buttons" node_ref=buttons_node><BrokerButtons buttons charts /></div>
+            })}
             <Show when=move || is_switched.get()>
                 <div class="chart-choice"><b>{name}</b><RunChoice shown /></div>
             </Show>
-            <div class="chart-box" style=heights node_ref=node>
+            <div class="chart-box" node_ref=node>
                 <ChartSlider input is_measured />
             </div>
         </div>

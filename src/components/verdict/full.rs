@@ -17,11 +17,7 @@ use crate::store::use_lab;
 
 /// During live play, it has the tiles and the cause of the present.
 #[component]
-pub fn FullVerdict(
-    /// False where the tiles are already on screen.
-    #[prop(default = true)]
-    has_tiles: bool,
-) -> impl IntoView {
+pub fn FullVerdict() -> impl IntoView {
     let lab = use_lab();
     let text = use_run_text();
     let has_errors = lab.select(|session| !session.errors().is_empty());
@@ -35,7 +31,7 @@ pub fn FullVerdict(
     let of_present = move || view! { <p>{present_cause}</p><AnswerLater /> };
 
     view! {
-        {has_tiles.then(AnswerTiles)}
+        <AnswerTiles />
         <div class="verdict-full" hidden=has_errors>
             <Show when=move || !lab.is_live.get() fallback=of_present>
                 <Findings />

@@ -13,20 +13,24 @@ use crate::components::remark::UndoFlip;
 use crate::i18n::use_text;
 use crate::store::use_lab;
 
+/// Derives the answer of the present, or of the whole run.
+pub fn use_short_answer(
+    answer: impl Fn(&Session) -> ShortAnswer + Send + Sync + 'static,
+) -> Memo<ShortAnswer> {
+    let lab = use_lab();
+    Memo::new(move |_| {
+        lab.present.track();
+        lab.with_content(&answer)
+    })
+}
+
 /// The result, the clients and the reason, followed by `children`. While a run plays that is not
 /// live, it keeps its room but says nothing.
 #[component]
-pub fn ShortVerdict(
-    answer: impl Fn(&Session) -> ShortAnswer + Send + Sync + 'static,
-    children: Children,
-) -> impl IntoView {
+pub fn ShortVerdict(answer: Memo<ShortAnswer>, children: Children) -> impl IntoView {
     let lab = use_lab();
     let text = use_text();
     let is_waiting = lab.select(|it| !it.is_live() && it.progress() == Progress::Playing);
-    let answer = Memo::new(move |_| {
-        lab.present.track();
-        lab.with_content(&answer)
-    });
 
     let results = Memo::new(move |_| answer.read().results.clone());
     let lines = move || {
@@ -44,9 +48,22 @@ pub fn ShortVerdict(
     };
     let clients = Memo::new(move |_| with_non_breaking_durations(&answer.read().clients));
 
-    let reason = Memo::new(move |_| {
-        with_non_breaking_durations(&text.sentences(answer.read().reason.clone()))
-    });
+    // Each sentence has its own element, so that a figure can fold it.
+    let sentences = Memo::new(move |_| answer.read().reason.clone());
+    let reason = move || {
+        let sentence = |(index, words): (usize, String)| {
+            // A later one brings the space that the language puts before it.
+            let previous = (index > 0).then(String::new);
+            let words = text.sentences(previous.into_iter().chain([words]));
+            view! { <span class="sentence">{with_non_breaking_durations(&words)}</span> }
+        };
+        sentences
+            .get()
+            .into_iter()
+            .enumerate()
+            .map(sentence)
+            .collect_view()
+    };
     let is_counting = move || lab.is_live.get() && answer.read().is_counting;
     // `Announcements` speaks for a result that counts up.
     let results_live = move || lab.is_live.get().then_some("off");

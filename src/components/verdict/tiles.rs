@@ -4,7 +4,6 @@ use highwater_diagram::side::Side;
 use highwater_diagram::with_non_breaking_durations;
 use highwater_i18n::answer::{Part, PartText, Severity};
 use highwater_i18n::say;
-use highwater_lab::session::tiles::TileText;
 use leptos::prelude::*;
 
 use crate::i18n::{use_run_text, use_text};
@@ -12,7 +11,7 @@ use crate::store::use_lab;
 
 #[component]
 pub fn AnswerTiles() -> impl IntoView {
-    let tiles = Part::ALL.map(|part| view! { <TileView tile=Tile::new(part, false) /> });
+    let tiles = Part::ALL.map(|part| view! { <TileView part /> });
     view! { <dl class="answer">{tiles}</dl> }
 }
 
@@ -25,45 +24,17 @@ pub fn severity_class(severity: Severity) -> &'static str {
     }
 }
 
-/// The words of one tile.
-#[derive(Clone, Copy)]
-pub struct Tile {
-    words: Memo<TileText>,
-    before_flip: Memo<Option<String>>,
-}
-
-impl Tile {
-    /// Derives the tile of `part`. With `shows_flip`, it also has its value before a flip.
-    pub fn new(part: Part, shows_flip: bool) -> Tile {
-        let lab = use_lab();
-        let text = use_run_text();
-
-        let words = Memo::new(move |_| {
-            let _ = lab.present.get();
-            lab.with_content(|session| session.tile(&text.get(), part))
-        });
-        let before_flip = Memo::new(move |_| {
-            if !shows_flip {
-                return None;
-            }
-            lab.with(|session| session.tile_before_flip(&text.get(), part))
-        });
-        Tile { words, before_flip }
-    }
-
-    /// Subscribes to all of its words.
-    pub fn track(self) {
-        let _ = (self.words.get(), self.before_flip.get());
-    }
-}
-
 /// Shows the data, copies, writes or reads result of run A, and of run B during a comparison.
 /// During live play it shows the present.
 #[component]
-pub fn TileView(tile: Tile) -> impl IntoView {
+fn TileView(part: Part) -> impl IntoView {
     let lab = use_lab();
     let text = use_text();
-    let Tile { words, before_flip } = tile;
+    let run_text = use_run_text();
+    let words = Memo::new(move |_| {
+        lab.present.track();
+        lab.with_content(|session| session.tile(&run_text.get(), part))
+    });
 
     let value = move |words: PartText, side: Option<Side>| {
         view! {
@@ -82,7 +53,6 @@ pub fn TileView(tile: Tile) -> impl IntoView {
     view! {
         <div
             class=move || if differs() { "differs" } else { severity_class(a.read().severity) }
-            data-flipped=move || before_flip.read().is_some()
             // `Announcements` speaks for a tile that counts up.
             aria-live=move || lab.is_live.get().then_some("off")
         >
@@ -93,9 +63,6 @@ pub fn TileView(tile: Tile) -> impl IntoView {
             </dt>
             {move || value(a.get(), b.read().is_some().then_some(Side::A))}
             {move || b.get().map(|b| value(b, Some(Side::B)))}
-            {move || before_flip.get().map(|words| view! {
-                <dd class="answer-before">{with_non_breaking_durations(&words)}</dd>
-            })}
         </div>
     }
 }

@@ -1,12 +1,11 @@
 //! A widget's `answer=short`: one result and one sentence, with the rest behind "Full verdict".
 
-use highwater_lab::session::Session;
 use highwater_lab::short_answer::ShortAnswer;
 use leptos::prelude::*;
 
 use crate::components::verdict::Disclosure;
 use crate::components::verdict::full::FullVerdict;
-use crate::components::verdict::short::ShortVerdict;
+use crate::components::verdict::short::{ShortVerdict, use_short_answer};
 use crate::i18n::use_run_text;
 use crate::store::use_lab;
 
@@ -16,7 +15,7 @@ pub fn FigureAnswer() -> impl IntoView {
     let is_revealed = use_lab().select(|session| session.until().is_none());
     let has_errors = use_lab().select(|session| !session.errors().is_empty());
     let is_open = RwSignal::new(false);
-    let answer = move |session: &Session| ShortAnswer::for_figure(&text.get(), session);
+    let answer = use_short_answer(move |session| ShortAnswer::for_figure(&text.get(), session));
 
     view! {
         <Show when=move || is_revealed.get()>

@@ -2,6 +2,7 @@
 
 use highwater_diagram::side::Side;
 use highwater_i18n::{Key, say};
+use highwater_lab::controls::{Button, Buttons};
 use highwater_lab::session::{Command, naming, run_names};
 use leptos::prelude::*;
 
@@ -62,7 +63,7 @@ fn LabAnswer() -> impl IntoView {
     let lab = use_page().lab;
     let text = use_text();
     let has_errors = lab.select(|session| !session.errors().is_empty());
-    let hint = lab.select(move |session| session.hint(text));
+    let hint = lab.select(move |session| session.hint(text, Buttons::of(&Button::ALL), true));
 
     let notices = move || {
         view! {

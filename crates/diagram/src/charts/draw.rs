@@ -40,6 +40,9 @@ pub struct Frame {
     pub height: Option<u32>,
     /// The only run to draw, on the layout and scales that the runs share.
     pub side: Option<Side>,
+    /// The width of the names and buttons that the page puts beside run A's ribbons, if the drawing
+    /// has a gutter. Zero if there are none.
+    pub buttons_width: u32,
 }
 
 impl Frame {

@@ -30,7 +30,7 @@ pub struct Ribbon {
     pub(super) name: String,
     pub(super) short_name: String,
     /// The index of the broker's colour.
-    pub(super) colour: Option<usize>,
+    pub colour: Option<usize>,
 }
 
 /// A period in which a ribbon's state does not change.

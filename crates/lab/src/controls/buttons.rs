@@ -1,7 +1,14 @@
 //! The buttons that an author gives to the readers of a widget or a lesson.
 
+use highwater_core::kafka::ids::BrokerId;
+use highwater_core::kafka::message::Node;
 use highwater_core::scenario::Action;
+use highwater_diagram::cluster::ClusterSnapshot;
+use highwater_i18n::{Text, say};
 use serde::{Deserialize, Serialize};
+
+use super::{Control, Controls};
+use crate::session::Command;
 
 /// A fault that a reader can cause on a broker.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -24,6 +31,15 @@ impl Button {
 
     pub fn name(self) -> &'static str {
         Button::NAMES[self as usize]
+    }
+
+    /// The labels of the fault and of its repair.
+    pub fn labels(self, text: &Text) -> [String; 2] {
+        match self {
+            Button::Crash => [say!(text, ControlCrash), say!(text, ControlRestart)],
+            Button::Pause => [say!(text, ControlPause), say!(text, ControlResume)],
+            Button::Stop => [say!(text, ControlStop), say!(text, ControlRestart)],
+        }
     }
 }
 
@@ -56,12 +72,37 @@ impl Buttons {
 
     /// Whether `action` is one of these faults, or its repair.
     pub fn allow(self, action: &Action) -> bool {
-        match action {
-            Action::Kill(_) => self.has(Button::Crash),
-            Action::Stop(_) => self.has(Button::Stop),
-            Action::Start { .. } => self.has(Button::Crash) || self.has(Button::Stop),
-            Action::PauseFetch(_) | Action::ResumeFetch(_) => self.has(Button::Pause),
-            _ => false,
-        }
+        self.slot_of(action).is_some()
+    }
+
+    /// The buttons from left to right.
+    pub fn slots(self) -> impl Iterator<Item = Button> {
+        let all = [Button::Pause, Button::Stop, Button::Crash];
+        all.into_iter().filter(move |button| self.has(*button))
+    }
+
+    /// The action that `slot` has for a broker in its present state.
+    pub fn control(
+        self,
+        slot: Button,
+        text: &Text,
+        snapshot: &ClusterSnapshot,
+        broker: BrokerId,
+    ) -> Option<Control> {
+        let offer = Controls::Only(self).node_controls(text, snapshot, Node::Broker(broker));
+        offer.buttons.into_iter().find(|control| {
+            matches!(&control.command, Command::Act(action) if self.slot_of(action) == Some(slot))
+        })
+    }
+
+    fn slot_of(self, action: &Action) -> Option<Button> {
+        let slot = match action {
+            Action::Start { .. } if self.has(Button::Crash) => Button::Crash,
+            Action::Kill(_) => Button::Crash,
+            Action::Stop(_) | Action::Start { .. } => Button::Stop,
+            Action::PauseFetch(_) | Action::ResumeFetch(_) => Button::Pause,
+            _ => return None,
+        };
+        self.has(slot).then_some(slot)
     }
 }

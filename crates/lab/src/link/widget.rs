@@ -231,11 +231,11 @@ pub fn read(address: &str) -> WidgetOptions {
     }
     if options.figure.has_buttons() {
         let parts = &mut options.figure.parts;
-        *parts = if seen.contains(&"show") && parts.has_any(&[PartView::Timelines]) {
-            parts.only(&[PartView::Diagrams], &[FigurePart::Cluster])
+        if seen.contains(&"show") && parts.has_any(&[PartView::Timelines]) {
+            parts.set(FigurePart::Requests, false);
         } else {
-            parts.only(PartView::IN_SHOW_ATTRIBUTE, FigureSpec::RUNNING_DIAGRAMS)
-        };
+            *parts = parts.only(PartView::IN_SHOW_ATTRIBUTE, FigureSpec::RUNNING_DIAGRAMS);
+        }
     }
 
     options.link.push('?');

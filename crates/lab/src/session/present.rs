@@ -10,7 +10,7 @@ mod words;
 use highwater_core::kafka::ids::{EventId, Millis};
 use highwater_core::sim::Instant;
 use highwater_diagram::story;
-use highwater_i18n::answer::{Part, PartText, Severity, describe_delay};
+use highwater_i18n::answer::{Part, PartText, Severity};
 use highwater_i18n::impact::duration;
 use highwater_i18n::{Arg, Text, say};
 use highwater_summary::scenes::{Opening, Scene};
@@ -71,20 +71,6 @@ impl<'a> Present<'a> {
             value: status.counted.unwrap_or(status.state),
             note: status.note.unwrap_or_default(),
             severity: status.severity,
-        }
-    }
-
-    /// What sets a tile apart from another with the same value, such as "stopped for 9 s".
-    pub(super) fn detail(self, part: Part) -> String {
-        let tile = self.tile(part);
-        let service = match (part, tile.severity) {
-            (Part::Writes, Severity::Good) => Service::Writes,
-            (Part::Reads, Severity::Good) => Service::Reads,
-            _ => return tile.note,
-        };
-        match self.delay(service) {
-            Some(delay) => describe_delay(self.text, delay),
-            None => say!(self.text, LiveNoOutage),
         }
     }
 

@@ -8,10 +8,13 @@ use highwater_summary::ReplicaRole;
 
 use super::Session;
 use super::present::Present;
+use crate::controls::{Button, Buttons};
 
 impl Session {
     /// What to try next. `None` outside live play, in a comparison, or if no step applies.
-    pub fn hint(&self, text: &Text) -> Option<String> {
+    ///
+    /// It names only `buttons`, and `acks` only if the reader has that toggle.
+    pub fn hint(&self, text: &Text, buttons: Buttons, has_acks: bool) -> Option<String> {
         let now = self.present()?;
         if self.compared.is_some() || !self.errors.is_empty() {
             return None;
@@ -24,7 +27,11 @@ impl Session {
         let acks = self.scenario.settings.acks;
         let events = result.run.events_before(now) as u32;
         if result.summary.losses.count_before(EventId(events)) > 0 {
-            return (acks != Acks::All).then(|| say!(text, RecipeRaiseAcks));
+            return (has_acks && acks != Acks::All).then(|| say!(text, RecipeRaiseAcks));
+        }
+
+        if !buttons.has(Button::Pause) || !buttons.has(Button::Crash) {
+            return None;
         }
 
         // Stall the follower that the controller would elect.
@@ -38,7 +45,8 @@ impl Session {
 
         if acks != Acks::Leader {
             let is_healthy = Present::new(text, result, now).is_before_any_fault();
-            let first_steps = [say!(text, LiveTryFault), say!(text, RecipeLowerAcks)];
+            let lower_acks = has_acks.then(|| say!(text, RecipeLowerAcks));
+            let first_steps = [say!(text, LiveTryFault)].into_iter().chain(lower_acks);
             is_healthy.then(|| text.sentences(first_steps))
         } else if status.paused.contains(successor) {
             Some(say!(text, RecipeCrash, broker = leader))

@@ -187,10 +187,7 @@ impl EmbedForm {
         };
         figure.controls = match kind {
             FigureKind::Story | FigureKind::Charts | FigureKind::Messages => {
-                kind::outcome_changing_toggles(session)
-                    .into_iter()
-                    .map(|(toggle, _)| toggle)
-                    .collect()
+                kind::default_toggles(session)
             }
             _ => Vec::new(),
         };
@@ -227,12 +224,12 @@ impl EmbedForm {
 
         let figure = &mut self.figure;
         figure.buttons = Buttons::of(&[Button::Crash, Button::Pause]);
-        figure.parts = Parts::ALL.only(&[PartView::Diagrams], &[FigurePart::Cluster]);
+        figure.parts = Parts::ALL.only(&[PartView::Diagrams], &[]);
         figure.answer = AnswerLength::Full;
         figure.controls = Toggle::ALL.into();
     }
 
-    /// Shows or hides the answer. Only a running cluster needs its tiles.
+    /// Shows or hides the answer. A running cluster's is always the lab's short answer.
     pub fn set_answer_shown(&mut self, is_on: bool) {
         self.figure.answer = if !is_on {
             AnswerLength::Off

@@ -138,6 +138,7 @@ impl RowOrColumnSpec {
 #[serde(deny_unknown_fields)]
 struct FigureText {
     heading: String,
+    #[serde(default)]
     caption: String,
     #[serde(default)]
     labels: Vec<String>,

@@ -54,7 +54,9 @@ impl<'a> ChartWriter<'a> {
         let has_bars = self.layout.has_bars();
         let mut top = area.y.start;
         if !(has_bars && self.charts.form.is_lanes()) {
-            self.draw_ribbon(run, &run.lag.hw, top..top + self.layout.sizes.ribbon);
+            let y = top..top + self.layout.sizes.ribbon;
+            self.draw_name(&run.lag.hw, y.clone());
+            self.draw_ribbon(run, &run.lag.hw, y);
             top += self.layout.sizes.ribbon + RIBBON_GAP;
         }
 

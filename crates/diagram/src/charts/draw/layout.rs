@@ -31,6 +31,8 @@ pub(super) const SPACE: i32 = 6;
 
 /// The height of a heading above a track.
 const HEADING: i32 = 18;
+/// The room that a ribbon needs beside buttons, beyond the least height of any other.
+const BUTTON_ALLOWANCE: i32 = 11;
 /// The distance between two ribbons.
 pub(super) const RIBBON_GAP: i32 = 2;
 /// The room above the first row of bars and below the last.
@@ -93,10 +95,10 @@ const GROWTH: [(Part, i32); 10] = [
     (|it| &mut it.ribbon, NATURAL.ribbon),
     (|it| &mut it.plot, *WIDTHS.end() as i32),
     // Without a plot, the other tracks share the rest.
-    (|it| &mut it.ribbon, 26),
+    (|it| &mut it.ribbon, 30),
     (|it| &mut it.row, 30),
-    (|it| &mut it.client, 96),
-    (|it| &mut it.gap, 28),
+    (|it| &mut it.client, 120),
+    (|it| &mut it.gap, 40),
 ];
 /// The line of terms is added before this step of [`GROWTH`], if it fits.
 const TERMS_STEP: usize = 3;
@@ -110,6 +112,8 @@ pub(super) struct Layout<'a> {
     pub has_long_names: bool,
     /// Whether the runs' names fit beside every track. Otherwise their letters stand there.
     pub has_run_names: bool,
+    /// See [`Frame::buttons_width`].
+    buttons_width: i32,
     /// The x at which the rows' names begin.
     pub names_left: i32,
     pub axis: Range<i32>,
@@ -127,6 +131,11 @@ impl<'a> Layout<'a> {
             is_narrow,
             has_long_names: !is_narrow && width >= LONG_NAMES_FROM,
             has_run_names: true,
+            buttons_width: if is_narrow {
+                0
+            } else {
+                frame.buttons_width as i32
+            },
             names_left: 0,
             axis: 0..0,
             sizes: LEAST,
@@ -158,6 +167,7 @@ impl<'a> Layout<'a> {
                 (true, true) => titles.max(beside_names),
                 (true, false) => titles.max(TITLE_WIDTHS[0] + letter),
             };
+            self.names_left = self.names_left.max(self.buttons_width + SPACE - names);
         }
         self.axis = (self.names_left + names).clamp(MARGIN, self.width / 2)..self.width - MARGIN;
     }
@@ -286,7 +296,7 @@ impl<'a> Layout<'a> {
                     top += self.gap_at(side, sizes);
                 }
                 top += self.heading_height(track);
-                let y = top..top + self.height_of(track, sizes);
+                let y = top..top + self.height_of(track, side, sizes);
                 top = y.end;
                 areas.push(TrackArea { track, side, y });
             }
@@ -315,16 +325,29 @@ impl<'a> Layout<'a> {
     /// The brokers have a heading only for the name of a run that is not beside them.
     pub fn heading_height(&self, track: Track) -> i32 {
         let has_heading = match track {
-            Track::Brokers => self.is_comparison() && (self.is_narrow || !self.has_run_names),
+            Track::Brokers => {
+                let is_beside = !self.is_narrow && self.has_run_names && self.buttons_width == 0;
+                self.is_comparison() && !is_beside
+            }
             Track::Timeline(_) => self.is_narrow,
         };
         i32::from(has_heading) * HEADING
     }
 
-    fn height_of(&self, track: Track, sizes: Sizes) -> i32 {
+    /// Whether the page names the brokers of a run, with their buttons.
+    pub fn has_buttons(&self, side: Side) -> bool {
+        self.buttons_width > 0 && side == Side::A
+    }
+
+    pub fn ribbon_height(&self, side: Side, sizes: Sizes) -> i32 {
+        sizes.ribbon + i32::from(self.has_buttons(side)) * BUTTON_ALLOWANCE
+    }
+
+    fn height_of(&self, track: Track, side: Side, sizes: Sizes) -> i32 {
         let runs = &self.charts.runs;
         let Track::Timeline(panel) = track else {
-            return runs[0].brokers.len() as i32 * (sizes.ribbon + RIBBON_GAP) - RIBBON_GAP;
+            let pitch = self.ribbon_height(side, sizes) + RIBBON_GAP;
+            return runs[0].brokers.len() as i32 * pitch - RIBBON_GAP;
         };
 
         let rows = runs.iter().map(|run| run.rows(panel).len()).max();

@@ -43,10 +43,18 @@ impl Placed<'_> {
     }
 
     fn style(&self) -> Style {
-        match self.fill {
-            Fill::Leader => Style::NAME.coloured("chart-on-leader"),
-            _ if self.segment.is_usual() => Style::WORD.coloured("chart-readable"),
-            _ => Style::NAME,
+        if self.is_dark() {
+            Style::NAME.coloured("chart-on-leader")
+        } else {
+            self.style_on_paper()
+        }
+    }
+
+    fn style_on_paper(&self) -> Style {
+        if self.segment.is_usual() && !self.is_dark() {
+            Style::WORD.coloured("chart-readable")
+        } else {
+            Style::NAME
         }
     }
 
@@ -69,20 +77,28 @@ pub(super) fn colour_of(ribbon_colour: Option<usize>) -> &'static str {
 
 impl<'a> ChartWriter<'a> {
     pub(super) fn draw_brokers(&mut self, run: &'a Tracks, area: &TrackArea) {
-        let height = self.layout.sizes.ribbon;
+        let height = self.layout.ribbon_height(area.side, self.layout.sizes);
+        let has_buttons = self.layout.has_buttons(area.side);
         for (index, ribbon) in (0..).zip(&run.brokers) {
             let top = area.y.start + index * (height + RIBBON_GAP);
+            if !has_buttons {
+                self.draw_name(ribbon, top..top + height);
+            }
             self.draw_ribbon(run, ribbon, top..top + height);
         }
-        self.draw_heading(area);
+        if !has_buttons || self.layout.is_comparison() {
+            self.draw_heading(area);
+        }
     }
 
-    pub(super) fn draw_ribbon(&mut self, run: &Tracks, ribbon: &'a Ribbon, y: Range<i32>) {
+    pub(super) fn draw_name(&mut self, ribbon: &Ribbon, y: Range<i32>) {
         let names = self.layout.names_left..self.layout.axis.start - SPACE;
         let style = Style::NAME.coloured(colour_of(ribbon.colour));
         let name = [self.layout.name_of(ribbon), &ribbon.short_name];
         self.write_right_aligned(style, &names, baseline(&y), &name);
+    }
 
+    pub(super) fn draw_ribbon(&mut self, run: &Tracks, ribbon: &'a Ribbon, y: Range<i32>) {
         let placed = self.place_segments(ribbon);
         for (fill, class) in [
             (Fill::Leader, "chart-leader"),
@@ -148,17 +164,28 @@ impl<'a> ChartWriter<'a> {
         let shares_main = |a: &Placed<'_>, b: &Placed<'_>| {
             a.segment.facts.first() == b.segment.facts.first() && a.is_dark() == b.is_dark()
         };
+        let mut is_worded = true;
         for group in placed.chunk_by(shares_main) {
-            let mut is_worded = false;
+            is_worded = false;
             for own in group {
                 is_worded |= self.write_from_start(own.style(), own.room(), y, &own.phrases());
             }
 
             if !is_worded && let Some(main) = group[0].segment.facts.first() {
                 let room = group[0].room().start..group[group.len() - 1].room().end;
-                self.write_from_start(group[0].style(), room, y, &main.wordings);
+                is_worded = self.write_from_start(group[0].style(), room, y, &main.wordings);
             }
         }
+
+        if !is_worded && let Some(last) = placed.last() {
+            let rest = self.room_after(placed);
+            self.write_from_start(last.style_on_paper(), rest, y, &last.phrases());
+        }
+    }
+
+    /// The empty part after the present, in which live play names what has only just begun.
+    fn room_after(&self, placed: &[Placed<'_>]) -> Range<i32> {
+        placed.last().map_or(0, |it| it.x.end) + INDENT..self.layout.axis.end
     }
 
     fn write_from_start(&mut self, style: Style, x: Range<i32>, y: i32, words: &[String]) -> bool {
@@ -192,10 +219,8 @@ impl<'a> ChartWriter<'a> {
         }
     }
 
-    /// Live play names a loss at once, in the empty part after the present.
     fn draw_loss_after(&mut self, placed: &[Placed<'_>], loss: &Fact, y: i32) {
-        let end = placed.last().map_or(0, |it| it.x.end);
-        let rest = end + INDENT..self.layout.axis.end;
+        let rest = self.room_after(placed);
         self.write_within(Style::NAME.coloured(LOSS_CLASS), &rest, y, &loss.wordings);
     }
 }

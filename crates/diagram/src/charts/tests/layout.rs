@@ -232,6 +232,25 @@ fn a_switch_between_the_runs_moves_no_track() {
 }
 
 #[test]
+fn buttons_get_26_px_beside_each_of_run_as_ribbons() {
+    let charts = compared(
+        [FRONT_PAGE; 2],
+        ["A: ELR off", "B: ELR on"],
+        &Text::english(),
+    );
+    let drawing = charts.svg(Frame {
+        height: Some(0),
+        buttons_width: 210,
+        ..Frame::of_width(676)
+    });
+    let [a, b] = [0, 1].map(|index| &drawing.areas[index].y);
+    assert_eq!([a.len(), b.len()], [3 * 28 - 2, 3 * 17 - 2]);
+    assert!(drawing.axis.start > 210 && says(&drawing, "A: ELR off"));
+    let mut beside = drawing.texts.iter().filter(|it| a.contains(&it.y.start));
+    assert!(beside.all(|text| text.x.start > 210));
+}
+
+#[test]
 fn a_fault_is_named_where_it_begins() {
     let charts = incident("acks=1", "at 4301ms pause-fetch 2 / at 7301ms kill 1");
     for (width, height) in BOXES {

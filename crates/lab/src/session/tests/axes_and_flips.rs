@@ -1,4 +1,4 @@
-//! The axes of live play, and what the tiles say after a flip.
+//! The axes of live play, and the reply to a flip.
 
 use highwater_core::kafka::ids::BrokerId;
 use highwater_core::scenario::Action;
@@ -45,10 +45,8 @@ fn axis_seconds(session: &Session) -> Option<u64> {
     session.time_axis_end().map(|end| end.0 / 1_000)
 }
 
-fn before_flip(session: &Session, part: Part) -> String {
-    session
-        .tile_before_flip(&Text::english(), part)
-        .unwrap_or_default()
+fn reply(session: &Session) -> String {
+    session.flip_reply(&Text::english()).join(" ")
 }
 
 #[test]
@@ -107,31 +105,13 @@ fn only_a_new_script_shrinks_the_axes() {
 }
 
 #[test]
-fn tiles_give_the_other_settings_value_until_the_next_click() {
+fn a_flip_has_its_reply_until_the_next_click() {
     let mut session = incident(8);
     play_to(&mut session, 20);
-    assert_eq!(before_flip(&session, Part::Data), "");
+    assert_eq!(reply(&session), "");
 
     session.apply(set("acks", "all"));
-    assert_eq!(
-        before_flip(&session, Part::Data),
-        "before, with acks=1: 9 records lost"
-    );
-    assert_eq!(
-        before_flip(&session, Part::Copies),
-        "before, with acks=1: 1 of 3 brokers had it"
-    );
-    assert_eq!(
-        before_flip(&session, Part::Writes),
-        "before, with acks=1: stopped for 7.8 s"
-    );
-
-    session.apply(Command::Seek(at(6_000)));
-    assert_eq!(before_flip(&session, Part::Data), "", "nothing is lost yet");
-    assert_eq!(
-        before_flip(&session, Part::Writes),
-        "before, with acks=1: running"
-    );
+    assert!(reply(&session).contains(" 9 "), "{}", reply(&session));
 
     for command in [
         Command::Act(Action::Kill(BrokerId(3))),
@@ -140,12 +120,12 @@ fn tiles_give_the_other_settings_value_until_the_next_click() {
     ] {
         let mut session = session.clone();
         session.apply(command);
-        assert_eq!(Part::ALL.map(|part| before_flip(&session, part)), [""; 4]);
+        assert_eq!(reply(&session), "");
     }
 }
 
 #[test]
-fn the_other_value_follows_traffic_that_extends_itself() {
+fn the_reply_follows_traffic_that_extends_itself() {
     let mut unflipped = running(
         "set client=java acks=1 min.isr=3\nat 0 traffic every 2s for 20s\nat 33s pause-fetch 2\nat 45s kill 1",
     );
@@ -157,9 +137,10 @@ fn the_other_value_follows_traffic_that_extends_itself() {
 
     let text = Text::english();
     let tile = Present::new(&text, unflipped.result(), unflipped.playhead()).tile(Part::Data);
-    assert!(tile.value.ends_with("records lost"), "{}", tile.value);
-    assert_eq!(
-        before_flip(&flipped, Part::Data),
-        format!("before, with acks=1: {}", tile.value)
+    let lost = tile.value.strip_suffix(" records lost").unwrap();
+    assert!(
+        reply(&flipped).contains(&format!(" {lost} ")),
+        "{lost}: {}",
+        reply(&flipped)
     );
 }

@@ -30,6 +30,7 @@ struct Figure {
 
 #[derive(Deserialize)]
 struct Words {
+    #[serde(default)]
     caption: String,
 }
 

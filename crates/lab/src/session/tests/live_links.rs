@@ -38,10 +38,7 @@ fn assert_same_present(sent: &Session, opened: &Session, link: &str) {
         return;
     };
 
-    let selection_and_flip = |session: &Session| {
-        let before = Part::ALL.map(|part| session.tile_before_flip(&text, part));
-        (session.selected(), before)
-    };
+    let selection_and_flip = |session: &Session| (session.selected(), session.flip_reply(&text));
     assert_eq!(
         selection_and_flip(opened),
         selection_and_flip(sent),
@@ -118,10 +115,10 @@ proptest! {
 #[test]
 fn an_opened_link_has_the_flip_and_plays_on_or_skips_to_the_whole_run() {
     let mut session = incident("was.acks=1&at=20000&live=on");
-    let before = session.tile_before_flip(&Text::english(), Part::Data);
-    assert_eq!(
-        before.as_deref(),
-        Some("before, with acks=1: 7 records lost")
+    let reply = session.flip_reply(&Text::english()).join(" ");
+    assert!(
+        reply.starts_with("With acks=all") && reply.contains(" 7 "),
+        "{reply}"
     );
     assert!(
         session

@@ -4,6 +4,7 @@ use highwater_i18n::Text;
 use highwater_summary::prevention::Problem;
 
 use super::*;
+use crate::controls::{Button, Buttons};
 
 fn running(settings: &str) -> Session {
     let mut session = open(&format!(
@@ -15,7 +16,8 @@ fn running(settings: &str) -> Session {
 
 fn hint_at(session: &mut Session, seconds: u64) -> String {
     session.apply(Command::Seek(at(seconds * 1_000)));
-    session.hint(&Text::english()).unwrap_or_default()
+    let hint = session.hint(&Text::english(), Buttons::of(&Button::ALL), true);
+    hint.unwrap_or_default()
 }
 
 #[test]
@@ -58,4 +60,31 @@ fn there_is_no_hint_without_a_follower_or_beside_run_b() {
     let mut compared = running("");
     compared.apply(Command::Compare(SettingsChange::of("acks", "1")));
     assert_eq!(hint_at(&mut compared, 2), "");
+}
+
+#[test]
+fn no_hint_names_a_button_or_a_toggle_that_the_reader_lacks() {
+    let hint = |session: &Session, buttons: &[Button], has_acks| {
+        let hint = session.hint(&Text::english(), Buttons::of(buttons), has_acks);
+        hint.unwrap_or_default()
+    };
+    let both = [Button::Crash, Button::Pause];
+
+    let mut session = running("");
+    session.apply(Command::Seek(at(3_000)));
+    assert_eq!(
+        hint(&session, &both, false),
+        "Try crashing the leader, or stalling a follower."
+    );
+    session.apply(set("acks", "1"));
+    for lacking in [[Button::Crash, Button::Stop], [Button::Pause, Button::Stop]] {
+        assert_eq!(hint(&session, &lacking, true), "");
+    }
+
+    session.apply(Command::Act(Action::PauseFetch(BrokerId(2))));
+    session.apply(Command::Seek(at(7_000)));
+    session.apply(Command::Act(Action::Kill(BrokerId(1))));
+    session.apply(Command::Seek(at(22_000)));
+    assert!(hint(&session, &both, true).starts_with("Now set acks to all"));
+    assert_eq!(hint(&session, &both, false), "");
 }

@@ -85,8 +85,7 @@ pub fn ExperimentFigure(task: Task) -> impl IntoView {
 
     view! {
         <Provider value=lab>
-            <RunningCluster original buttons toggles parts />
-            <div class="lesson-buttons"><SolutionAndLabLink task /></div>
+            <RunningCluster original buttons toggles parts><SolutionAndLabLink task /></RunningCluster>
         </Provider>
     }
 }
