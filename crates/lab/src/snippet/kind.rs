@@ -1,6 +1,7 @@
 //! The kinds of figure that the Share dialog offers, and the default options of each.
 
 use highwater_core::kafka::settings::Acks;
+use highwater_core::scenario::Script;
 use highwater_core::sim::Instant;
 use highwater_diagram::part::{FigurePart, Parts};
 use highwater_diagram::side::Side;
@@ -8,14 +9,15 @@ use highwater_diagram::view::TimelineView;
 use highwater_i18n::arg::millis;
 use highwater_i18n::{Text, say};
 use highwater_summary::Part;
+use highwater_summary::answer::Answer;
 use highwater_summary::trial::{AnswerDiff, SettingsChange};
 
 use crate::link::Playhead;
 use crate::session::{Session, views};
 use crate::toggle::Toggle;
 
-/// The size of the largest run that [`outcome_changing_toggles`] simulates again. A larger one
-/// would stall the Share dialog.
+/// The size of the largest run that is simulated again to try the toggles. A larger one would stall
+/// the Share dialog.
 const MAX_EVENTS_TO_RERUN: usize = 30_000;
 
 /// The content that an author can embed: part of a lesson, or one view of a run.
@@ -92,35 +94,66 @@ impl FigureKind {
     }
 }
 
-/// Reruns the script with each toggle's other values. Returns the toggles that change the outcome,
-/// each with the most serious [`Part`] that it changes. Above [`MAX_EVENTS_TO_RERUN`] events,
-/// assumes that every toggle changes [`Part::Data`].
-pub(super) fn outcome_changing_toggles(session: &Session) -> Vec<(Toggle, Part)> {
+/// The toggles that a figure starts with: those with which a reader can change its result.
+pub(super) fn default_toggles(session: &Session) -> Vec<Toggle> {
+    let script = &session.result().script;
+    let matters_after_flip = |toggle, other| {
+        flips(other, script).any(|flip| {
+            let flipped = flip.apply(script).zip(flip.answer(script));
+            flipped.is_some_and(|(script, answer)| changed_part(toggle, &script, &answer).is_some())
+        })
+    };
+
+    let mut toggles = Vec::new();
+    for (toggle, part) in effects_of_toggles(session) {
+        // Unclean election and ELR both let a replica outside the ISR lead, so either can hide the
+        // effect of the other.
+        let matters = part.is_some()
+            || match toggle {
+                Toggle::Unclean => matters_after_flip(toggle, Toggle::Elr),
+                Toggle::Elr => matters_after_flip(toggle, Toggle::Unclean),
+                Toggle::Acks | Toggle::MinIsr => false,
+            };
+        if matters {
+            toggles.push(toggle);
+        }
+    }
+    toggles
+}
+
+/// Each toggle of the run, with the most serious [`Part`] that it changes. Above
+/// [`MAX_EVENTS_TO_RERUN`] events, assumes that every toggle changes [`Part::Data`].
+fn effects_of_toggles(session: &Session) -> Vec<(Toggle, Option<Part>)> {
+    let result = session.result();
+    let effect = |toggle| {
+        if result.run.events.len() > MAX_EVENTS_TO_RERUN {
+            return Some(Part::Data);
+        }
+        changed_part(toggle, &result.script, result.answer())
+    };
     Toggle::ALL
         .into_iter()
-        .filter(|toggle| toggle.exists_in(&session.scenario().settings))
-        .filter_map(|toggle| Some((toggle, most_serious_changed_part(session, toggle)?)))
+        .filter(|toggle| toggle.exists_in(result.script.settings()))
+        .map(|toggle| (toggle, effect(toggle)))
         .collect()
 }
 
-fn most_serious_changed_part(session: &Session, toggle: Toggle) -> Option<Part> {
-    let result = session.result();
-    if result.run.events.len() > MAX_EVENTS_TO_RERUN {
-        return Some(Part::Data);
-    }
-
-    let settings = &session.scenario().settings;
-    let mut diffs = Vec::new();
-    for value in toggle.values(settings) {
-        if value != toggle.value(settings)
-            && let Some(answer) = SettingsChange::of(toggle.name(), value).answer(&result.script)
-        {
-            diffs.push(AnswerDiff::new(result.answer(), &answer));
-        }
-    }
-
-    let differs = |part: &Part| diffs.iter().any(|diff| diff.differs(*part));
+/// The most serious part of `answer` that changes if `script` runs with another value of `toggle`.
+fn changed_part(toggle: Toggle, script: &Script, answer: &Answer) -> Option<Part> {
+    let others: Vec<_> = flips(toggle, script)
+        .filter_map(|flip| flip.answer(script))
+        .collect();
+    let differs = |part: &Part| others.iter().any(|other| answer.differs(other, *part));
     AnswerDiff::PARTS_BY_SERIOUSNESS.into_iter().find(differs)
+}
+
+/// A change to each value of `toggle` that `script` does not have.
+fn flips(toggle: Toggle, script: &Script) -> impl Iterator<Item = SettingsChange> + use<> {
+    let own = toggle.value(script.settings());
+    let values = toggle.values(script.settings()).into_iter();
+    values
+        .filter(move |value| *value != own)
+        .map(move |value| SettingsChange::of(toggle.name(), value))
 }
 
 /// Chooses the toggle whose values become the rows of a new table. For an `acks=all` run, `acks` is
@@ -130,11 +163,11 @@ pub(super) fn default_table_toggle(session: &Session) -> Toggle {
         return Toggle::Acks;
     }
 
-    let toggles = outcome_changing_toggles(session);
+    let toggles = effects_of_toggles(session);
     let changing = |part| {
         toggles
             .iter()
-            .find(|(toggle, changed)| *toggle != Toggle::Acks && *changed == part)
+            .find(|(toggle, changed)| *toggle != Toggle::Acks && *changed == Some(part))
     };
     let found = AnswerDiff::PARTS_BY_SERIOUSNESS
         .into_iter()
