@@ -66,9 +66,12 @@ pub fn Timelines(
     /// Whether to show the switch between the Story, Steps and Charts views.
     #[prop(into, default = Signal::stored(true))]
     has_switch: Signal<bool>,
-    /// Shows the lab's form of Story.
+    /// Puts Story's legend behind a disclosure.
     #[prop(optional)]
-    is_in_lab: bool,
+    folds_legend: bool,
+    /// Opens Story at the playhead's row even at the end of the run.
+    #[prop(optional)]
+    opens_at_playhead: bool,
 ) -> impl IntoView {
     let lab = use_lab();
     let timelines = use_timelines(Session::horizon);
@@ -81,7 +84,9 @@ pub fn Timelines(
                 <div class="timelines-bar"><TimelineStyleSwitch /></div>
             </Show>
             {move || match timeline_view.get() {
-                TimelineView::Story => view! { <StoryView timelines options compact is_in_lab /> }.into_any(),
+                TimelineView::Story => view! {
+                    <StoryView timelines options compact folds_legend opens_at_playhead />
+                }.into_any(),
                 TimelineView::Steps => view! { <StepsView timelines options /> }.into_any(),
                 TimelineView::Charts => view! { <ChartsView panels has_switch=true /> }.into_any(),
             }}

@@ -146,8 +146,10 @@ pub fn StoryView(
     options: Memo<TimelineOptions>,
     /// Whether to hide the less important rows until the story fits the height that CSS allows.
     compact: Signal<bool>,
-    /// Folds the legend, and opens at the playhead's row even at the end of the run.
-    is_in_lab: bool,
+    /// Puts the legend behind a disclosure.
+    folds_legend: bool,
+    /// Opens at the playhead's row even at the end of the run, instead of the deciding row.
+    opens_at_playhead: bool,
 ) -> impl IntoView {
     let text = use_text();
     let run_text = use_run_text();
@@ -162,7 +164,7 @@ pub fn StoryView(
     reveal_opening_row(
         state,
         scroller,
-        if is_in_lab {
+        if opens_at_playhead {
             LAST_ROW
         } else {
             "[data-deciding]"
@@ -213,7 +215,7 @@ pub fn StoryView(
                 <FoldedRowsLine state index=count />
             </div>
         </div>
-        {if is_in_lab {
+        {if folds_legend {
             view! {
                 <details class="st-legend"><summary>{say!(text, MarkLegend)}</summary>{legend}</details>
             }.into_any()

@@ -69,7 +69,10 @@ pub fn Panels() -> impl IntoView {
 
     let content = move || match page.panel.get() {
         Panel::Timeline(TimelineView::Charts) => view! { <ChartsView folds_gap=true /> }.into_any(),
-        Panel::Timeline(_) => view! { <Timelines has_switch=false is_in_lab=true /> }.into_any(),
+        Panel::Timeline(_) => {
+            view! { <Timelines has_switch=false folds_legend=true opens_at_playhead=true /> }
+                .into_any()
+        }
         Panel::Messages => view! { <MessagesView /> }.into_any(),
         Panel::Script => view! { <ScriptView /> }.into_any(),
         Panel::Details => view! { <DetailsTab /> }.into_any(),

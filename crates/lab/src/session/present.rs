@@ -14,7 +14,7 @@ use highwater_i18n::answer::{Part, PartText, Severity};
 use highwater_i18n::impact::duration;
 use highwater_i18n::{Arg, Text, say};
 use highwater_summary::scenes::{Opening, Scene};
-use highwater_summary::{History, Service};
+use highwater_summary::History;
 
 use super::RunResult;
 pub use cause::{Ending, PresentCause};
