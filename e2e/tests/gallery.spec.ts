@@ -19,7 +19,6 @@ test("the gallery opens with a tile for each figure, by subject, and loads no wi
   await expect(grid(page).getByRole("list")).toHaveCount(6);
   await expect(grid(page).getByRole("list", { name: "Truncation and leader epochs" })).toContainText(/KIP-101.*KIP-279/);
   await expect(grid(page).getByRole("list", { name: "Walkthroughs" }).getByRole("link").first()).toContainText("From the lesson");
-  await expect(grid(page).locator("img").first()).toHaveJSProperty("naturalWidth", 700);
   await expect(page.getByRole("region").or(page.getByLabel("Platform", { exact: true }).filter({ visible: true }))).toHaveCount(0);
 
   const linked = await grid(page).getByRole("link").evaluateAll((links) => links.map((link) => link.getAttribute("href")?.slice(1)));
@@ -27,6 +26,20 @@ test("the gallery opens with a tile for each figure, by subject, and loads no wi
   await fits(page);
   await expectAccessible(page);
   expect(requested.filter((url) => /embed\.html|\/lessons\/|-narrow\.svg/.test(url))).toEqual([]);
+});
+
+test("every tile has a readable thumbnail, at most four to a row @phone", async ({ page }) => {
+  await open(page, GALLERY);
+  const tops: number[] = [];
+  for (const link of await grid(page).getByRole("link").all()) {
+    await link.scrollIntoViewIfNeeded();
+    const picture = link.locator("img");
+    await expect(picture).not.toHaveJSProperty("naturalWidth", 0);
+    expect(await picture.evaluate((img: HTMLImageElement) => img.width / img.naturalWidth)).toBeGreaterThan(0.75);
+    tops.push(await link.evaluate((tile: HTMLElement) => tile.offsetTop));
+  }
+  expect(tops.length).toBeGreaterThan(4);
+  expect(tops.filter((top, index) => top === tops[index + 4])).toEqual([]);
 });
 
 test("a tile shows its figure alone, with the form below Copy embed @phone", async ({ page }) => {

@@ -2,6 +2,7 @@
 
 mod figure;
 mod page;
+mod thumbnail;
 mod walkthrough;
 
 use std::fs;
@@ -17,8 +18,8 @@ use figure::GalleryFigure;
 /// The URL of the site root, relative to `gallery/en/` or `embed-examples/en/`.
 const SITE_ROOT: &str = "../../";
 
-/// Writes the gallery and the example posts in every language. Returns the paths of the figures'
-/// SVG files. `lessons` has the lessons in each of [`Locale::ALL`].
+/// Writes the gallery and the example posts in every language. Returns the paths of the pictures
+/// that snippets show. `lessons` has the lessons in each of [`Locale::ALL`].
 pub fn write(site: &Site, lessons: &[Vec<Lesson>]) -> Result<Vec<String>> {
     let mut pictures = Vec::new();
     // A picture spells out the site's address, if the build has one.
@@ -34,6 +35,10 @@ pub fn write(site: &Site, lessons: &[Vec<Lesson>]) -> Result<Vec<String>> {
                 site.write(&path, figure.fallback_svg(site::text(locale), root, narrow))?;
                 pictures.push(path);
             }
+        }
+        for figure in figures {
+            let svg = thumbnail::svg(&figure.query, site::text(locale));
+            site.write(&thumbnail::path(&figure.id, locale), svg)?;
         }
         page::write(site, locale, &translations)?;
         insert_example_post_figures(site, locale, figures)?;

@@ -9,11 +9,10 @@ use highwater::pages::gallery::{
 };
 use highwater::route::Route;
 use highwater_i18n::{Locale, Text, say};
-use highwater_lab::snippet::gallery_picture_path;
 use leptos::prelude::*;
 
-use super::SITE_ROOT;
 use super::figure::{GalleryFigure, Subject};
+use super::{SITE_ROOT, thumbnail};
 use crate::document::PageMetadata;
 use crate::site::{self, Site};
 
@@ -44,6 +43,7 @@ pub fn write(site: &Site, locale: Locale, translations: &[Vec<GalleryFigure>]) -
             index,
             subject: figure.subject,
             heading: figure.heading(),
+            is_story: figure.form.has_story(),
             snippet,
             item_json: serde_json::to_string(&item)?,
             item,
@@ -101,6 +101,7 @@ struct Entry {
     index: usize,
     subject: Subject,
     heading: String,
+    is_story: bool,
     snippet: String,
     item: GalleryItem,
     /// `item` as JSON, from which the app rebuilds the buttons in the browser.
@@ -113,18 +114,10 @@ impl Entry {
         format!("tile-{}", self.item.id)
     }
 
-    /// The link that opens the section. It has a figure's picture, or names a walkthrough's lesson.
+    /// The link that opens the section. A walkthrough's also names its lesson.
     fn tile(&self, text: &Text) -> impl IntoView + use<> {
         let GalleryItem { id, step, .. } = &self.item;
-        let picture = step.is_none().then(|| {
-            let is_narrow = false;
-            let path = gallery_picture_path(id, text.locale(), is_narrow);
-            view! {
-                <span class="gallery-thumbnail">
-                    <img loading="lazy" src=format!("{SITE_ROOT}{path}") alt="" />
-                </span>
-            }
-        });
+        let picture = format!("{SITE_ROOT}{}", thumbnail::path(id, text.locale()));
         let lesson = step
             .as_ref()
             .map(|step| view! { " "<small>{say!(text, LessonWhole, name = step.title)}</small> });
@@ -132,7 +125,9 @@ impl Entry {
         view! {
             <li>
                 <a class="gallery-tile" id=self.tile_id() href=format!("#{id}")>
-                    {picture}
+                    <span class="gallery-thumbnail" data-story=self.is_story>
+                        <img loading="lazy" src=picture alt="" />
+                    </span>
                     <b>{self.heading.clone()}</b>
                     {lesson}
                 </a>
