@@ -65,7 +65,7 @@ for (const [column, reserved] of [[700, 860], [358, 960]] as const) {
     expect(await layoutShift(page)).toBeLessThan(0.005);
 
     await button(inside, "Full verdict").click();
-    await expect(inside.getByText("1 of 3 brokers had it")).toBeVisible();
+    await expect(inside.getByText("1 of 3 brokers had it", { exact: true })).toBeVisible();
     await button(inside, "Reset").click();
     await expect(toggle(inside, "acks", "all")).toBeChecked();
     await expect(button(broker(inside, 1), "Crash")).toBeVisible();

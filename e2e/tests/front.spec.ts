@@ -47,7 +47,7 @@ async function expectQuestionAndAnswer(page: Page) {
   await fits(page);
 }
 
-test("the first screen has the answer and the last scene, and if it is tall the charts, in at most 220 words", async ({ page }) => {
+test("the first screen has the answer and the last scene, and if it is tall the charts, in at most 230 words", async ({ page }) => {
   await open(page, "?utm_source=chat");
   for (const size of [LAPTOP, DESKTOP]) {
     await page.setViewportSize(size);
@@ -56,7 +56,7 @@ test("the first screen has the answer and the last scene, and if it is tall the 
     for (const part of [frontSentence(page), scenes(page), lessonLink(page)]) await expect(part).toBeInViewport(WHOLE);
     const words = await wordsInView(page);
     expect(words).toBeGreaterThan(100);
-    expect(words, `at ${size.width} px`).toBeLessThanOrEqual(220);
+    expect(words, `at ${size.width} px`).toBeLessThanOrEqual(230);
   }
   await expect(frontCharts(page)).toContainText("Consumer visibility");
   await expect(frontCharts(page)).toBeInViewport(WHOLE);

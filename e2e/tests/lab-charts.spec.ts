@@ -11,10 +11,10 @@ test("the keyboard, the pointer and the playhead agree across a fold", async ({ 
   const charts = slider(page);
   await expect(charts.getByText(/^10\.1\ss later$/)).toHaveCount(1);
   await charts.scrollIntoViewIfNeeded();
-  const fold = await box(charts.locator(".chart-axis.chart-dashed").first());
   const line = async () => (await box(charts.locator(".tl-playhead b").first())).x;
 
   await charts.press("Home");
+  const fold = await box(charts.locator(".chart-axis.chart-dashed"));
   for (const ms of [12, 24, 39, 10125]) {
     await charts.press("ArrowRight");
     await expect(charts).toHaveAttribute("aria-valuenow", String(ms));

@@ -97,7 +97,7 @@ test("Open in the lab takes the present of a widget on another origin along", as
   const inside = widget(page);
   await breakAndFlip(inside, clock);
   await expect(toggle(inside, "acks", "all")).toBeChecked();
-  await expect(answer(inside)).toContainText(/No loss up to now.*With acks=all/);
+  await expect(answer(inside)).toContainText(/With acks=all.*Nothing is lost/);
 
   // The link must have the instant of its own click, and not that of the flip.
   const flipped = await present(inside);

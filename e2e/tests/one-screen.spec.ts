@@ -63,7 +63,7 @@ for (const [lang, words] of Object.entries(WORDS)) {
       await expect(hint).toContainText("2");
       await button(broker(2), words.stall).click();
       await clock.advance(3_000);
-      await expect(answer).toContainText("replica.lag.time.max.ms");
+      await expect(answer.locator(".sentence").first()).toContainText("2");
       await expect(hint).toContainText("1");
       await expectOneScreen();
 

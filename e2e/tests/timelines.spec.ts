@@ -77,13 +77,13 @@ test("a row explains itself, and only its controls edit the script @phone", asyn
 
 test("traffic opens in Charts, and a link keeps the choice of view", async ({ page }) => {
   await open(page, "?scenario=stalled-follower&b.acks=1&v=1");
-  const [a, b] = [timelines(page).getByRole("slider").first(), timelines(page).getByRole("slider").last()];
-  await expect(a).toHaveAccessibleName(/Producer acks: stopped for [\d.]+\ss/);
-  await expect(b).toHaveAccessibleName(/Producer acks: acked in 2\sms.*Consumer visibility: waited up to [\d.]+\ss/);
-  await b.press("Home");
-  await b.press("ArrowRight");
-  await expect(b).toHaveAttribute("aria-valuetext", /m\d: ack 2\sms/);
-  await a.click({ position: { x: (await box(a)).width / 2, y: 100 } });
+  const charts = timelines(page).getByRole("slider");
+  await expect(charts).toHaveAccessibleName(/A: acks=all.*Producer acks: stopped for [\d.]+\ss.*B: acks=1/);
+  await expect(charts).toHaveAccessibleName(/B: acks=1.*Producer acks: acked in 2\sms.*Consumer visibility: waited up to [\d.]+\ss/);
+  await charts.press("Home");
+  await charts.press("ArrowRight");
+  await expect(charts).toHaveAttribute("aria-valuetext", /A · m\d: ack 4\sms.*B · m\d: ack 2\sms/);
+  await charts.click({ position: { x: (await box(charts)).width * 0.7, y: 100 } });
   await expect(playhead(page)).toHaveAttribute("aria-valuetext", /^\d\d[\d.]* s$/);
   await expectAccessible(page);
   await showTab(page, "Steps");

@@ -152,7 +152,8 @@ impl FigureSpec {
     pub fn attributes(&self) -> Vec<(&'static str, String)> {
         let defaults = FigureSpec::default().all_attributes();
         let mut attributes = Vec::from(self.all_attributes());
-        attributes.retain(|attribute| !defaults.contains(attribute));
+        // `show` has another default beside `buttons`.
+        attributes.retain(|it| !defaults.contains(it) || (it.0 == "show" && self.has_buttons()));
         attributes
     }
 

@@ -12,6 +12,8 @@ use super::{ChartWriter, baseline};
 use crate::charts::drawing::{Track, TrackArea};
 use crate::view::Panel;
 
+/// The x of the first letters, some of which reach beyond their left edge.
+const LEFT: i32 = 1;
 const KEY: Style = Style::WORD.coloured("chart-quiet");
 
 /// The words that every drawing can have.
@@ -22,6 +24,7 @@ pub struct Words {
     timelines: [(String, String); 3],
     /// The keys of the plot's line and area: in full, then in fewer words.
     keys: [[String; 2]; 2],
+    dashes: String,
     /// The top of the plot's scale, with `{n}` for the number, which held axes can change.
     pub(super) scale: String,
     /// Each abbreviation in the ribbons, and its explanation.
@@ -44,6 +47,7 @@ impl Words {
                 [say!(text, ChartKeyLine), say!(text, ChartKeyLineShort)],
                 [say!(text, ChartKeyArea), say!(text, ChartKeyAreaShort)],
             ],
+            dashes: say!(text, ChartKeyDashes),
             scale: say!(text, ChartScale, n = "{n}"),
             terms: [
                 ("ISR", say!(text, StoryKeyIsr)),
@@ -100,6 +104,10 @@ impl ChartWriter<'_> {
             for key in &words.keys {
                 self.write_in_heading(area, KEY, &key[shortest..]);
             }
+            let mut followers = self.charts.runs.iter().flat_map(|run| &run.lag.followers);
+            if followers.any(|follower| !follower.down.is_empty()) {
+                self.write_in_heading(area, KEY, slice::from_ref(&words.dashes));
+            }
         }
     }
 
@@ -155,7 +163,7 @@ impl ChartWriter<'_> {
     fn heading_lines(&self, area: &TrackArea) -> Vec<(Range<i32>, i32)> {
         let layout = &self.layout;
         if layout.heading_height(area.track) > 0 {
-            return vec![(0..layout.width, area.y.start - 6)];
+            return vec![(LEFT..layout.width, area.y.start - 6)];
         }
         if layout.is_narrow {
             return Vec::new();
@@ -168,7 +176,7 @@ impl ChartWriter<'_> {
         let first = baseline(&(area.y.start..area.y.start + first)).max(area.y.start + 11);
         let baselines = (first..(area.y.end - 1).max(first + 1)).step_by(LINE_HEIGHT as usize);
         baselines
-            .map(|y| (0..layout.axis.start - SPACE, y))
+            .map(|y| (LEFT..layout.axis.start - SPACE, y))
             .collect()
     }
 

@@ -87,18 +87,19 @@ const LANES: Sizes = Sizes {
 type Part = fn(&mut Sizes) -> &mut i32;
 
 /// The parts in the order in which they get spare height, each up to a limit.
-const GROWTH: [(Part, i32); 10] = [
+const GROWTH: [(Part, i32); 11] = [
     (|it| &mut it.row, NATURAL.row),
     (|it| &mut it.plot, 40),
     (|it| &mut it.client, NATURAL.client),
     (|it| &mut it.gap, NATURAL.gap),
     (|it| &mut it.ribbon, NATURAL.ribbon),
-    (|it| &mut it.plot, *WIDTHS.end() as i32),
-    // Without a plot, the other tracks share the rest.
+    // A plot is mostly empty in a healthy run, so from here on the other tracks share the rest.
+    (|it| &mut it.plot, 124),
     (|it| &mut it.ribbon, 30),
     (|it| &mut it.row, 30),
     (|it| &mut it.client, 120),
     (|it| &mut it.gap, 40),
+    (|it| &mut it.plot, *WIDTHS.end() as i32),
 ];
 /// The line of terms is added before this step of [`GROWTH`], if it fits.
 const TERMS_STEP: usize = 3;
