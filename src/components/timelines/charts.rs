@@ -88,6 +88,7 @@ pub fn ChartsView(
             "--least:{least}px;--natural:{natural}px;--ribbons-top:{top}px;--ribbons-height:{height}px"
         )
     };
+    let is_cut = move || is_measured.get() && input.drawing.read().height > size.get().1;
     let name = move || charts.read().name(shown.get()).to_owned();
 
     view! {
@@ -104,7 +105,7 @@ pub fn ChartsView(
             <Show when=move || is_switched.get()>
                 <div class="chart-choice"><b>{name}</b><RunChoice shown /></div>
             </Show>
-            <div class="chart-box" node_ref=node>
+            <div class="chart-box" data-cut=is_cut node_ref=node>
                 <ChartSlider input is_measured />
             </div>
         </div>

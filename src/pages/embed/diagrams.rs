@@ -16,7 +16,7 @@ use crate::i18n::use_text;
 use crate::store::use_lab;
 
 /// The boxes that clip their rows until "Show all". Legends are outside them.
-const CLIPPING_BOXES: &str = ".cl-boards, .timelines-scroll, .chart-box, .messages-scroll";
+const CLIPPING_BOXES: &str = ".cl-boards, .timelines-scroll, .messages-scroll";
 
 /// Story and Charts shrink by themselves, and the cluster gets smaller cells. A diagram that is
 /// still too tall fades out above a button that shows the rest.
@@ -53,7 +53,7 @@ pub fn Diagrams(parts: Parts, expanded: RwSignal<bool>) -> impl IntoView {
         lab.track_content();
         let _ = (size.get(), lab.playhead.get());
         let _ = (expanded.get(), is_tight.get());
-        // Story and Charts take one frame to measure themselves.
+        // Story takes one frame to measure itself.
         request_animation_frame(move || request_animation_frame(measure));
     });
 

@@ -169,12 +169,14 @@ impl ChartWriter<'_> {
             return Vec::new();
         }
 
+        let Range { start, end } = area.y;
         let first = match area.track {
-            Track::Brokers | Track::Timeline(Panel::Lag) => layout.sizes.ribbon,
-            Track::Timeline(_) => 20,
+            Track::Brokers | Track::Timeline(Panel::Lag) => {
+                baseline(&(start..start + layout.sizes.ribbon))
+            }
+            Track::Timeline(_) => (end - LINE_HEIGHT).clamp(start + 11, start + 13),
         };
-        let first = baseline(&(area.y.start..area.y.start + first)).max(area.y.start + 11);
-        let baselines = (first..(area.y.end - 1).max(first + 1)).step_by(LINE_HEIGHT as usize);
+        let baselines = (first..=end).step_by(LINE_HEIGHT as usize);
         baselines
             .map(|y| (LEFT..layout.axis.start - SPACE, y))
             .collect()

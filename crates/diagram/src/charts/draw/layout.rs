@@ -61,8 +61,9 @@ pub(super) struct Sizes {
 const LEAST: Sizes = Sizes {
     ribbon: 15,
     row: 0,
-    client: 22,
-    plot: 30,
+    // Room for one fact below the title.
+    client: 11 + LINE_HEIGHT,
+    plot: 26,
     gap: 4,
     terms: 0,
 };

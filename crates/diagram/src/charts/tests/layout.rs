@@ -154,7 +154,7 @@ fn spare_height_goes_to_the_plot_then_to_the_clients_and_to_the_plot_again() {
         let areas = within(&charts, 1_000, least + spare).areas;
         [1, 2].map(|index| areas[index].y.len())
     };
-    assert_eq!([0, 10, 46].map(heights), [[22, 45], [22, 55], [40, 55]]);
+    assert_eq!([0, 14, 42].map(heights), [[26, 41], [26, 55], [40, 55]]);
     assert_eq!(heights(140)[0], 40);
 }
 
