@@ -1,4 +1,4 @@
-//! Keeps each typed title with its row of Story while the figure gains or loses rows.
+//! Keeps each typed title with its row of Story while the figure gains, loses or reorders rows.
 //!
 //! A published figure lists its titles by position. So the form remembers which rows those
 //! positions meant, and matches them with the current rows as a diff matches lines.
@@ -151,9 +151,22 @@ impl EmbedForm {
     }
 }
 
-/// The position in `new` of each row of `old`, by the matching that keeps their order and has the
-/// greatest total likeness. Of equally good rows, the earliest are matched.
+/// The position in `new` of each row of `old`, unless it is gone.
 fn new_positions(old: &[RowKey], new: &[RowKey]) -> Vec<Option<usize>> {
+    let mut positions = positions_in_order(old, new);
+
+    // A row that has moved past others is left over in both lists.
+    for (i, row) in old.iter().enumerate() {
+        let is_free_match =
+            |j: &usize| row.likeness(&new[*j]).is_some() && !positions.contains(&Some(*j));
+        positions[i] = positions[i].or_else(|| (0..new.len()).find(is_free_match));
+    }
+    positions
+}
+
+/// The matching that keeps the rows' order and has the greatest total likeness. Of equally good
+/// rows, the earliest are matched.
+fn positions_in_order(old: &[RowKey], new: &[RowKey]) -> Vec<Option<usize>> {
     // `best[i][j]` is that total for `old[i..]` and `new[j..]`.
     let mut best = vec![vec![0; new.len() + 1]; old.len() + 1];
     for (i, row) in old.iter().enumerate().rev() {

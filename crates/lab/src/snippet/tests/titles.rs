@@ -82,6 +82,38 @@ fn a_title_follows_its_row_through_an_edit_or_is_dropped() {
 }
 
 #[test]
+fn a_title_follows_its_row_in_any_order_of_the_steps() {
+    let start = "set_fetch=manual~start_leader=1~broker_1_log=0:9";
+    let steps = ["fetch_2_rounds=2", "fetch_3_rounds=2", "produce_2"];
+    let reordered = |order: [usize; 3]| {
+        let steps = order.map(|index| steps[index]).join("~.");
+        open(&format!("{start}~.{steps}"))
+    };
+    // The start section has the first row.
+    let first_row = 1;
+
+    let session = reordered([0, 1, 2]);
+    let mut form = EmbedForm::first_choices(&session, FigureKind::Story, Locale::En);
+    for (index, step) in steps.into_iter().enumerate() {
+        form.set_scene_title(&session, first_row + index, step.into());
+    }
+    let draft = Draft {
+        session,
+        form,
+        ..titled_draft()
+    };
+
+    for order in [[1, 0, 2], [0, 2, 1], [1, 2, 0], [2, 0, 1], [2, 1, 0]] {
+        let form = draft.resume(&reordered(order), &Text::english());
+        assert_eq!(form.titled_rows.dropped, [""; 0], "{order:?}");
+        assert_eq!(
+            form.figure.scene_titles[first_row..first_row + 3],
+            order.map(|index| steps[index])
+        );
+    }
+}
+
+#[test]
 fn the_titles_of_a_reopened_figure_follow_their_rows() {
     let mut drafts = Drafts::default();
     let link = format!("?script={STEPS}&v=1#scene-titles=||Second%20send||Election");
