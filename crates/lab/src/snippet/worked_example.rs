@@ -13,6 +13,7 @@ use crate::figure::names::unique_offsets;
 use crate::figure::{AnswerLength, FigureSpec};
 use crate::link::Content;
 use crate::session::{RunResult, Session};
+use crate::toggle::Toggle;
 
 pub fn is_worked_example(session: &Session) -> bool {
     let scenario = session.scenario();
@@ -34,15 +35,17 @@ pub fn default_fetch_rows(session: &Session) -> FetchRows {
     }
 }
 
-/// Makes a figure of Story the still figure of a textbook.
+/// Makes a figure of Story the figure of a textbook. It keeps its answer and its toggles only if
+/// records are harmed or the rules of an election matter: `acks` changes almost any run.
 pub fn apply(figure: &mut FigureSpec, session: &Session) {
     let mut replicas = session.scenario().start.iter().flat_map(|it| &it.replicas);
     let has_records = replicas.any(|replica| replica.batches().next().is_some());
     let is_harmed = session
         .runs()
         .any(|it| matches!(it.answer().data, Data::Lost { .. } | Data::LogsDiffer(_)));
+    let mut toggles = figure.controls.iter();
+    let is_about_elections = toggles.any(|it| matches!(it, Toggle::Unclean | Toggle::Elr));
 
-    figure.controls.clear();
     figure.parts = figure
         .parts
         .without([FigurePart::Lateness, FigurePart::Player]);
@@ -50,7 +53,8 @@ pub fn apply(figure: &mut FigureSpec, session: &Session) {
     figure.parts.set(FigurePart::Names, !uses_offsets);
     // The script's pacing would read as Kafka's latency.
     figure.parts.set(FigurePart::Times, !is_manual(session));
-    if !is_harmed {
+    if !is_harmed && !is_about_elections {
+        figure.controls.clear();
         figure.answer = AnswerLength::Off;
     }
 }

@@ -21,23 +21,67 @@ fn widget_of(link: &str, kind: FigureKind) -> (Session, widget::WidgetOptions) {
     (session, options)
 }
 
+fn flipped(session: &Session, toggle: Toggle) -> Vec<Session> {
+    let flip = |value| {
+        let mut changed = session.clone();
+        let name = toggle.name().to_owned();
+        changed.apply(Command::SetSetting { name, value });
+        changed
+    };
+    let values = toggle.values(&session.scenario().settings);
+    values.into_iter().map(flip).collect()
+}
+
+fn changes_answer(session: &Session, toggle: Toggle) -> bool {
+    flipped(session, toggle).iter().any(|changed| {
+        let [before, after] = [session, changed].map(|run| run.result().answer());
+        let mut parts = highwater_summary::Part::ALL.into_iter();
+        parts.any(|part| after.differs(before, part))
+    })
+}
+
+/// Broker 2 is in the ELR, and is the only one to return.
+const ELR_MEMBER_RETURNS: &str = "0_produce~1s_stop_3~2s_stop_2~3s_kill_1~20s_start_2~30s_produce";
+
+#[test]
+fn unclean_election_and_elr_are_offered_even_if_each_hides_the_other() {
+    let link = format!("?script={ELR_MEMBER_RETURNS}&unclean=true&elr=on&v=1");
+    let (session, options) = widget_of(&link, FigureKind::Story);
+    assert!(!changes_answer(&session, Toggle::Unclean));
+    assert!(
+        options
+            .figure
+            .controls
+            .ends_with(&[Toggle::Unclean, Toggle::Elr])
+    );
+}
+
+#[test]
+fn a_worked_example_about_an_election_has_its_toggles_and_answer() {
+    let start = "start_leader=1_isr=1,2,3";
+    for settings in ["elr=on", "elr=off", "elr=off&unclean=true"] {
+        let [plain, worked] = ["", start].map(|start| {
+            let link = format!("?script={start}~{ELR_MEMBER_RETURNS}&{settings}&v=1");
+            widget_of(&link, FigureKind::Story).1.figure
+        });
+        assert!(!worked.parts.has(FigurePart::Player), "{settings}");
+        assert_eq!(worked.answer, AnswerLength::Short, "{settings}");
+        assert_eq!(worked.controls, plain.controls, "{settings}");
+        assert!(worked.controls.contains(&Toggle::Unclean), "{settings}");
+    }
+}
+
 #[test]
 fn a_story_offers_exactly_the_toggles_that_change_its_answer() {
     for id in ["four-toggles", "state-a", "state-e", "input-elr"] {
         let (session, options) = widget_of(&format!("?scenario={id}"), FigureKind::Story);
         for toggle in Toggle::ALL {
-            let changes = |value: String| {
-                let mut changed = session.clone();
-                let name = toggle.name().to_owned();
-                changed.apply(Command::SetSetting { name, value });
-                let answers = [&session, &changed].map(|run| run.result().answer());
-                let parts = highwater_summary::Part::ALL;
-                parts
-                    .iter()
-                    .any(|part| answers[1].differs(answers[0], *part))
+            let runs = match toggle {
+                Toggle::Unclean => flipped(&session, Toggle::Elr),
+                Toggle::Elr => flipped(&session, Toggle::Unclean),
+                Toggle::Acks | Toggle::MinIsr => vec![session.clone()],
             };
-            let values = toggle.values(&session.scenario().settings);
-            let matters = values.into_iter().any(changes);
+            let matters = runs.iter().any(|run| changes_answer(run, toggle));
             let offered = options.figure.controls.contains(&toggle);
             assert_eq!(offered, matters, "{id}: {toggle:?}");
         }
