@@ -1,6 +1,7 @@
 // An author publishes a worked example with the names and titles of their post.
 import { expect, fits, height, send, test, toggle, verdict, widget } from "../helpers/blog";
-import { editor, showTab } from "../helpers/lab";
+import { editor, showTab, startNew, story } from "../helpers/lab";
+import { open } from "../helpers/page";
 import { button, openBuilder, snippetOf } from "../helpers/share";
 
 const MANUAL = "?script=set_fetch=manual~start_leader=1~broker_1_log=0:6_hw=6~broker_2_log=0:6_hw=6~broker_3_log=0:6_hw=6~.produce~.fetch_2~.fetch_3&v=1";
@@ -34,6 +35,24 @@ test("Share starts a worked example as a still Story, which takes the author's w
 
   await send(page, "highwater:1?lang=ko");
   await expect(inside.getByRole("columnheader", { name: "브로커 F1" })).toBeVisible();
+});
+
+test("the lab has a figure's fetch rows, until another script is opened", async ({ page }) => {
+  const fetches = story(page).getByRole("rowheader", { name: /fetches from offset 6/ });
+  await open(page, `${MANUAL}#fetch-rows=each`);
+  await showTab(page, "Story");
+  await expect(fetches).toHaveCount(2);
+  await expect(page).toHaveURL(/lang=en.*#fetch-rows=each/);
+  await page.reload();
+  await expect(fetches).toHaveCount(2);
+
+  await startNew(page);
+  await showTab(page, "Script");
+  await editor(page).fill("set fetch=manual\nproduce\nthen fetch 2\nthen fetch 3");
+  await expect(page).toHaveURL(/fetch_3/);
+  await showTab(page, "Story");
+  await expect(story(page)).toContainText("m1");
+  await expect(story(page)).not.toContainText("fetches from offset");
 });
 
 test("a title follows its row through an edit, or is dropped with a notice", async ({ page }) => {

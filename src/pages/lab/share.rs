@@ -5,6 +5,7 @@ use highwater_i18n::say;
 use highwater_lab::link::{CORRECTIONS, DetailView, LinkedTab};
 use highwater_lab::session::Session;
 use highwater_lab::snippet::{Draft, Drafts, EmbedForm, FigureKind};
+use highwater_summary::scenes::FetchRows;
 use leptos::prelude::*;
 
 use super::address;
@@ -47,6 +48,16 @@ pub fn open_figures(page: Page) {
             Some(drafts.open(&link, &session, locale)?.form.clone())
         });
         page.set_figure(form.map(|form| form.figure));
+    });
+
+    // A caption may refer to a row by its number, so Story has the rows of the open figure.
+    Effect::new(move |old: Option<FetchRows>| {
+        let figure = page.figure.get();
+        let fetch_rows = figure.map(|it| it.fetch_rows).unwrap_or_default();
+        if fetch_rows != old.unwrap_or_default() {
+            lab.update(|session| session.set_fetch_rows(fetch_rows));
+        }
+        fetch_rows
     });
 }
 

@@ -68,7 +68,7 @@ impl Session {
     }
 
     /// Regroups the `fetch` steps in the scenes of runs A and B, and of every later run.
-    fn set_fetch_rows(&mut self, fetch_rows: FetchRows) {
+    pub fn set_fetch_rows(&mut self, fetch_rows: FetchRows) {
         self.cache.fetch_rows = fetch_rows;
         self.result = self.result.clone().with_fetch_rows(fetch_rows);
         if let Some(b) = self.compared.as_mut().map(Arc::make_mut) {
