@@ -100,8 +100,11 @@ impl Lag {
             let settled = lasting.map_or(end, |index| self.0[index].0);
             if settled.since(self.0[first].0) >= NOTICEABLE {
                 kept.extend(&self.0[first..next]);
+                kept.extend(self.0.get(next));
+            } else if let Some(&(_, value)) = self.0.get(next) {
+                // A backlog must not outlast the moment at which the follower first caught up.
+                kept.extend(self.0[first..=next].iter().find(|it| it.1 == value));
             }
-            kept.extend(self.0.get(next));
             first = next + 1;
         }
         kept.dedup_by_key(|(_, value)| *value);
