@@ -2,10 +2,9 @@
 //! the run's summary.
 //!
 //! The checks read what a user sees: each cell's line style and background, and its English text.
-//! The counts and strips of Charts are checked in their model instead.
+//! Charts is checked in its typed model instead.
 
-pub mod bars;
-pub mod counts;
+pub mod charts;
 pub mod durations;
 mod lags;
 pub mod live;
@@ -13,7 +12,6 @@ pub mod records;
 mod roles;
 mod rows;
 mod story;
-pub mod strips;
 
 use highwater_core::kafka::ids::Millis;
 use highwater_core::kafka::map::Set;

@@ -10,7 +10,7 @@ use random_runs::claims::{
 use random_runs::findings::check_findings;
 use random_runs::prevention::check_prevention_advice;
 use random_runs::unused_settings::check_unused_settings;
-use random_runs::views::strips::check_strips;
+use random_runs::views::charts::check_tracks;
 use random_runs::{Case, Tally, run_seed};
 
 /// Parses a script with " / " between its lines.
@@ -55,7 +55,7 @@ fn a_producer_whose_sequence_wraps_catches_up_with_the_leader() {
 
 #[test]
 fn a_thawed_broker_that_leads_an_old_epoch_for_a_moment_does_not_raise_the_hw() {
-    let checked = check_strips(&script(
+    let checked = check_tracks(&script(
         "set replicas=2,3,4,1 replica.fetch.backoff.ms=3000 metadata.latency=30ms / then kill 2 \
          / after 2.841s start 2 / then resume-fetch 4 / then produce acks=0 \
          / after 4.289s produce 11 acks=0 / after 19ms kill 3 / after 17ms start 3 \

@@ -9,9 +9,9 @@ use random_runs::prevention::check_prevention_advice;
 use random_runs::repairs::check_named_repairs;
 use random_runs::timeouts::check_deciding_timeouts_are_named;
 use random_runs::unused_settings::check_unused_settings;
+use random_runs::views::charts::check_tracks;
 use random_runs::views::live::{check_live_screen, check_present_causes};
 use random_runs::views::records::check_record_marks;
-use random_runs::views::strips::check_strips;
 use random_runs::views::{check_broker_roles, check_story_completeness, check_story_rows};
 
 #[track_caller]
@@ -86,9 +86,9 @@ fn no_repair_is_promised_during_a_reassignment() {
 }
 
 #[test]
-fn a_bounce_keeps_the_registration_in_a_strip() {
+fn a_bounce_keeps_the_registration_in_a_ribbon() {
     assert_passes(
-        check_strips,
+        check_tracks,
         "set kafka.version=3.9
          set replicas=1
          then kill 1
@@ -781,5 +781,59 @@ fn the_return_of_a_follower_that_may_exit_is_promised_to_end_nothing() {
          after 0ms pause-fetch 3
          after 941ms power-loss 2 keep=0
          at 960ms start 2",
+    );
+}
+
+#[test]
+fn a_follower_that_catches_up_just_before_the_run_ends_has_no_backlog() {
+    assert_passes(
+        check_tracks,
+        "set kafka.version=3.9
+         set client=java
+         after 0ms slow-fetch 3 24ms
+         after 300ms produce
+         after 300ms produce
+         after 300ms produce
+         after 10ms kill 3
+         after 300ms produce
+         after 1s start 3 no-wait
+         after 300ms produce
+         after 300ms produce
+         after 300ms produce
+         after 300ms produce
+         after 300ms produce",
+    );
+}
+
+#[test]
+fn an_aborted_record_does_not_hide_another_that_never_becomes_readable() {
+    assert_passes(
+        check_tracks,
+        "set kafka.version=0.11
+         set replicas=2,3,1
+         set replica.fetch.backoff.ms=3000
+         after 4.85s kill 2
+         after 1.104s begin-transaction
+         after 0ms produce timeout=14ms transactional
+         after 1ms fetch 3 rounds=4
+         after 0ms produce 3
+         after 123ms cut-controller 3
+         after 10.561s produce id=p3 transactional
+         then produce id=p4 retry-of=p3 transactional",
+    );
+}
+
+#[test]
+fn a_backlog_ends_when_the_follower_first_catches_up() {
+    assert_passes(
+        check_tracks,
+        "set min.insync.replicas=3
+         set client=java
+         then traffic every 100ms for 6s
+         then slow 3 1 2.134s
+         after 12s kill 2
+         after 1s cut producer 1
+         after 4.2s cut producer 2
+         after 4.2s start 2",
     );
 }

@@ -1,5 +1,4 @@
-//! Checks the durations that Story, Steps and Charts print against the simulator's events and
-//! states.
+//! Checks the durations that Story and Steps print against the simulator's events and states.
 //!
 //! A follower's *period* of lag lasts until its HW is level with the leader's. A *wait* lasts until
 //! it learns one particular HW, so a period may contain several.
@@ -10,23 +9,23 @@ use highwater_core::kafka::event::{Event, EventKind, Incident, LinkState, Outcom
 use highwater_core::kafka::ids::{BrokerId, Millis};
 use highwater_core::kafka::message::Node;
 use highwater_core::sim::Run;
-use highwater_diagram::charts::Charts;
 use highwater_diagram::marks::Fill;
-use highwater_diagram::side::Side;
 use highwater_diagram::steps::{Label, Steps};
 use highwater_diagram::story::{ReplicaCell, Story, StoryRow};
 use highwater_diagram::timeline::Lane;
-use highwater_diagram::view::{Panel, TimelineOptions};
+use highwater_diagram::view::TimelineOptions;
 use highwater_i18n::Text;
 use highwater_i18n::impact::duration;
+use highwater_summary::{LONG_WAIT, Service};
 
 use super::ViewInputs;
-use super::lags::{Lag, Lags, run_with_lags};
+use super::lags::{Lag, run_with_lags};
+use super::story::outage_lengths;
 use crate::Case;
 
 /// Checks that each duration in a view ends with its own event, also in views that are cropped in
-/// the middle of a HW lag, and that Charts shows the answer's outages. Returns the number of
-/// durations checked, or 0 if the run hit the simulation limit.
+/// the middle of a HW lag. Returns the number of durations checked, or 0 if the run hit the
+/// simulation limit.
 ///
 /// # Errors
 ///
@@ -39,13 +38,13 @@ pub fn check_durations(case: &Case) -> Result<u64, String> {
 
     let views = ViewInputs::of(run);
     let steps = steps_of(&views, None);
-    let whole_charts = chart_labels(&views, None);
-    let mut checked = check_hw_waits(&views, &lags.waits)?
-        + check_story_lags(&views.story(), &views.run, &lags.waits)?
-        + check_story_acks(&views.story(), &views.run)?
-        + check_steps(&steps, &views.run, &lags.periods)?
-        + check_charts(&whole_charts, &steps, &lags)?
-        + check_outages(&whole_charts, &views)?;
+    let story = views.story();
+    let checked = check_hw_waits(&views, &lags.waits)?
+        + check_story_lags(&story, &views.run, &lags.waits)?
+        + check_story_acks(&story, &views.run)?
+        + check_steps(&steps, &views.run, &lags.periods)?;
+    check_story_duration(&views, &story, Service::Writes)?;
+    check_story_duration(&views, &story, Service::Reads)?;
 
     // Crop in the middle of the longest lag, or of the run if it has none.
     let longest = lags.periods.iter().max_by_key(|lag| lag.duration());
@@ -55,7 +54,6 @@ pub fn check_durations(case: &Case) -> Result<u64, String> {
     for range in [(Millis(0), Millis(middle)), (Millis(middle), views.run.end)] {
         check_cropped_story(&views.cropped_story(Some(range)), &lags.waits)?;
         check_cropped_steps(&steps_of(&views, Some(range)), &steps)?;
-        checked += check_charts(&chart_labels(&views, Some(range)), &steps, &lags)?;
     }
     Ok(checked)
 }
@@ -246,6 +244,38 @@ fn check_story_acks(story: &Story, run: &Run) -> Result<u64, String> {
     Ok(checked)
 }
 
+/// Checks that Story gives the duration of a client's tile to each outage within that time, and
+/// no longer one to any other.
+fn check_story_duration(views: &ViewInputs, story: &Story, service: Service) -> Result<(), String> {
+    let tile = views.summary.answer.client_delay(service);
+    let Some(tile) = tile.filter(|it| it.length() >= LONG_WAIT) else {
+        return Ok(());
+    };
+    let (name, outages) = match service {
+        Service::Writes => ("writes", &views.summary.outages.writes),
+        Service::Reads => ("reads", &views.summary.outages.reads),
+    };
+
+    let seconds = |time: &str| time.strip_suffix(" s")?.parse::<f64>().ok();
+    let shown: Vec<f64> = outage_lengths(story, name)
+        .filter_map(|it| seconds(&it))
+        .collect();
+    let expected = seconds(&duration(tile.length())).ok_or("the tile has no seconds")?;
+    let has_outage = !tile.is_wait()
+        && outages
+            .iter()
+            .any(|it| tile.period.contains(it.period.start));
+    let is_complete = story.rows.iter().all(|row| row.omitted == 0);
+    if shown.iter().any(|it| *it > expected)
+        || (has_outage && is_complete && !shown.contains(&expected))
+    {
+        return Err(format!(
+            "Story's durations of {name} are not the tile's: {shown:?}, {tile:?}"
+        ));
+    }
+    Ok(())
+}
+
 fn steps_of(views: &ViewInputs, range: Option<(Millis, Millis)>) -> Steps {
     let options = TimelineOptions {
         range,
@@ -327,112 +357,6 @@ fn check_steps(steps: &Steps, run: &Run, lags: &[Lag]) -> Result<u64, String> {
             ));
         }
         checked += 1;
-    }
-    Ok(checked)
-}
-
-/// The phrases of Charts for screen readers, and the labels of any bars that it draws.
-fn chart_labels(views: &ViewInputs, range: Option<(Millis, Millis)>) -> Vec<String> {
-    let options = TimelineOptions {
-        range,
-        ..TimelineOptions::default()
-    };
-    let charts = Charts::new(&[views.source()], &options, &Text::english());
-    let markup = charts.svg(Side::A, 1_000).markup;
-    let elements = markup.split_terminator("</text>");
-    let rows = elements.filter(|element| element.contains("chart-row"));
-    let texts = rows.filter_map(|element| Some(element.rsplit_once('>')?.1));
-
-    let incidents = charts.describe_incidents(Side::A);
-    let phrases = incidents.split("; ").filter(|it| it.starts_with("Broker "));
-    let outages = Panel::ALL
-        .into_iter()
-        .flat_map(|panel| charts.outage_labels(Side::A, panel));
-    texts
-        .chain(phrases)
-        .chain(outages)
-        .map(with_plain_spaces)
-        .collect()
-}
-
-/// Whether a broker's label in Charts is one like "down for 9 s", which Steps must have too.
-fn is_fault_with_duration(state: &str) -> bool {
-    // "holds the HW back" and "shutting down" are not counted as faults.
-    (state.ends_with(" s") || state.ends_with(" ms"))
-        && !state.starts_with("holds")
-        && !state.starts_with("shutting")
-}
-
-fn without_count(label: &str) -> &str {
-    label.split(" (the longest of").next().unwrap_or(label)
-}
-
-/// Checks each broker's HW lags against `lags`, and the lengths of its faults against those in the
-/// uncropped `steps`.
-fn check_charts(labels: &[String], steps: &Steps, lags: &Lags) -> Result<u64, String> {
-    let mut checked = 0;
-    for label in labels {
-        let parts = without_count(label)
-            .strip_prefix("Broker ")
-            .and_then(|rest| rest.split_once(": "));
-        let Some((id, state)) = parts else { continue };
-        let broker = BrokerId(id.parse().map_err(|_| format!("no broker in {label:?}"))?);
-        let state = state.trim_start_matches("crashed, ");
-
-        if state.starts_with("HW ") {
-            let own = lags.periods.iter().filter(|lag| lag.broker == broker);
-            check_lag_label(
-                state,
-                own.map(|lag| lags.longest_wait_in(lag).unwrap_or(lag)),
-                None,
-            )?;
-        } else if !is_fault_with_duration(state) {
-            continue;
-        } else if !step_labels(steps)
-            .any(|(_, lane, other)| lane == Lane::Broker(broker) && other == state)
-        {
-            return Err(format!("Charts has a duration that Steps lacks: {label:?}"));
-        }
-        checked += 1;
-    }
-    Ok(checked)
-}
-
-/// Checks that Charts names the longest outage of the answer, and no outage that the run lacks.
-fn check_outages(labels: &[String], views: &ViewInputs) -> Result<u64, String> {
-    let answer = &views.summary.answer;
-    let outages = &views.summary.outages;
-    let mut checked = 0;
-    for (name, availability, outages) in [
-        ("writes ", answer.writes, &outages.writes),
-        ("reads ", answer.reads, &outages.reads),
-    ] {
-        let own = labels
-            .iter()
-            .filter_map(|label| without_count(label).strip_prefix(name));
-        // The printed length of each outage, or `None` for one that does not end.
-        let shown: Vec<Option<String>> = own
-            .map(|words| Some(words.split_once(" for ")?.1.to_owned()))
-            .collect();
-
-        let longest = availability
-            .longest_outage
-            .map(|period| period.duration().map(duration));
-        let is_real = |length: &Option<String>| {
-            outages
-                .iter()
-                .any(|outage| outage.period.duration().map(duration) == *length)
-        };
-        if longest
-            .as_ref()
-            .is_some_and(|longest| !shown.contains(longest))
-            || !shown.iter().all(is_real)
-        {
-            return Err(format!(
-                "Charts has other outages of {name}than the answer: {shown:?}, not {longest:?}"
-            ));
-        }
-        checked += shown.len() as u64;
     }
     Ok(checked)
 }

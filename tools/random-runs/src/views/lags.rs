@@ -15,17 +15,6 @@ pub(super) struct Lags {
     pub waits: Vec<Lag>,
 }
 
-impl Lags {
-    /// The longest wait during one of the `periods`. `None` if the follower did not catch up.
-    pub fn longest_wait_in(&self, period: &Lag) -> Option<&Lag> {
-        let times = period.start..period.caught_up?;
-        self.waits
-            .iter()
-            .filter(|wait| wait.broker == period.broker && times.contains(&wait.start))
-            .max_by_key(|wait| wait.duration())
-    }
-}
-
 /// Runs a scenario, and finds its HW lags in the simulator's states.
 pub(super) fn run_with_lags(case: &Case) -> (Run, Lags) {
     let mut states: Vec<HwState> = Vec::new();

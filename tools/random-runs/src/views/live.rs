@@ -11,14 +11,14 @@ use highwater_core::kafka::event::{EventKind, Outcome};
 use highwater_core::kafka::ids::{Millis, SendId};
 use highwater_core::kafka::message::Node;
 use highwater_core::sim::{Instant, RecordVerdict};
-use highwater_diagram::charts::{Charts, Counts};
+use highwater_diagram::charts::{Charts, ClientTrack, Label};
 use highwater_diagram::cluster::labels::{role_labels, status_labels};
 use highwater_diagram::cluster::records::RowMark;
 use highwater_diagram::cluster::{ClusterSnapshot, SendState};
 use highwater_diagram::part::Parts;
 use highwater_diagram::side::Side;
 use highwater_diagram::timeline::{NoLatency, Timeline};
-use highwater_diagram::view::{Panel, Source, TimelineOptions};
+use highwater_diagram::view::{Source, TimelineOptions};
 use highwater_i18n::Text;
 use highwater_i18n::answer::PartText;
 use highwater_lab::session::RunResult;
@@ -28,9 +28,9 @@ use highwater_summary::{LONG_WAIT, Part, Severity};
 pub use cause::check_present_causes;
 pub use rows::check_rows;
 
+use super::charts::Drawn;
+use super::charts::model::{History, Tag, run_with_history, value_at};
 use super::readable_at;
-use super::strips::model::{Changes, Tag, run_with_strips, tags_at};
-use super::strips::{broker_state, tags_of};
 use crate::Case;
 
 const SAMPLES: u64 = 5;
@@ -58,7 +58,7 @@ const CARD_LABELS: [(Tag, &[&str]); 13] = [
 ///
 /// Fails at the first frame in which a view differs from another, or from the events.
 pub fn check_live_screen(case: &Case) -> Result<u64, String> {
-    let (run, strips) = run_with_strips(case);
+    let (run, history) = run_with_history(case);
     if run.cut_off {
         return Ok(0);
     }
@@ -83,15 +83,22 @@ pub fn check_live_screen(case: &Case) -> Result<u64, String> {
             snapshot: result.cluster_snapshot(now, false),
             text: Text::english(),
         };
-        let checked = frame
-            .check_brokers(&strips)
+        let drawn = Drawn {
+            charts: &frame.charts,
+            run: &result.run,
+            verdict: &result.verdict,
+            impact: &result.impact,
+            summary: &result.summary,
+        };
+        let checked = drawn
+            .check(&history)
+            .and_then(|()| frame.check_cards(&history))
             .and_then(|()| frame.check_losses())
             .and_then(|()| frame.check_writes())
             .and_then(|()| frame.check_reads())
-            .and_then(|()| frame.check_durations())
             .and_then(|()| {
                 if result.suits_record_rows() {
-                    check_rows(&result, now).and_then(|()| frame.check_counts_against_rows())
+                    check_rows(&result, now).and_then(|()| frame.check_tracks_against_rows())
                 } else {
                     Ok(())
                 }
@@ -127,16 +134,6 @@ impl Frame<'_> {
         Present::new(&self.text, self.result, self.now).tile(part)
     }
 
-    fn counts(&self, panel: Panel) -> Result<&Counts, String> {
-        let counts = self.charts.counts(Side::A, panel);
-        counts.ok_or_else(|| format!("{panel:?} has no chart"))
-    }
-
-    /// The number of records that a chart draws as lost.
-    fn lost_in(&self, panel: Panel) -> Result<u64, String> {
-        Ok(self.counts(panel)?.losses.iter().map(|it| it.records).sum())
-    }
-
     fn is_lost(&self, record: u64) -> bool {
         let mut sends = self.timeline.sends.iter();
         sends.any(|send| send.loss.is_some() && send.records.contains(record))
@@ -147,19 +144,12 @@ impl Frame<'_> {
         records.filter(|record| record.sent.at <= self.now.at)
     }
 
-    /// Compares the roles and faults on the strips and the cards with the simulator's `strips`.
-    fn check_brokers(&self, strips: &[Changes]) -> Result<(), String> {
-        for (strip, changes) in self.charts.strips(Side::A)[1..].iter().zip(strips) {
-            let (Some(id), Some(states)) = (strip.broker, tags_at(changes, self.now.at)) else {
+    /// Compares the roles and faults on the cards with the simulator's.
+    fn check_cards(&self, history: &History) -> Result<(), String> {
+        for (&id, replica) in &history.replicas {
+            let Some(states) = value_at(&replica.tags, self.now.at) else {
                 continue;
             };
-            let drawn = broker_state(strip, self.now.at).map(tags_of);
-            if drawn.as_ref() != Some(states) {
-                return Err(format!(
-                    "broker {id} has the strip {drawn:?}, not {states:?}"
-                ));
-            }
-
             let node = Node::Broker(id);
             let mut labels = role_labels(&self.text, &self.snapshot, node, Parts::ALL);
             labels.extend(status_labels(&self.text, &self.snapshot, node, Parts::ALL));
@@ -169,7 +159,7 @@ impl Frame<'_> {
                 words.any(|word| card.iter().any(|label| label.contains(word)))
             };
             for (state, words) in CARD_LABELS {
-                // A worse fault hides the others on a strip, and only these two have none.
+                // A worse fault hides the others among the tags, and only these two have none.
                 let is_worst = [Tag::Crashed, Tag::Frozen].contains(&state);
                 if (states.contains(&state) || is_worst) && states.contains(&state) != has(words) {
                     return Err(format!(
@@ -195,7 +185,8 @@ impl Frame<'_> {
             lost += u64::from(is_shown);
         }
 
-        let in_charts = [self.lost_in(Panel::Acks)?, self.lost_in(Panel::Visibility)?];
+        let tracks = self.charts.tracks(Side::A);
+        let in_charts = [&tracks.acks, &tracks.reads].map(lost_in);
         let data = self.tile(Part::Data);
         let number = data.value.split(' ').next().and_then(|it| it.parse().ok());
         let in_tile: u64 = number.unwrap_or(0);
@@ -208,22 +199,8 @@ impl Frame<'_> {
         Ok(())
     }
 
-    /// Checks that each chart gives the duration of its client's current or last incident.
-    fn check_durations(&self) -> Result<(), String> {
-        if !self.result.run.scenario.has_traffic() {
-            return Ok(());
-        }
-        for panel in [Panel::Acks, Panel::Visibility] {
-            let delays = &self.result.summary.delays;
-            let delay = delays.at(super::counts::service_of(panel), self.now.at);
-            let tile = delay.and_then(|delay| delay.as_shown_at(self.now.at));
-            super::counts::check_duration(self.charts.labels(Side::A, panel), tile)?;
-        }
-        Ok(())
-    }
-
-    /// Compares each client's line, backlog and loss with the marks of its row.
-    fn check_counts_against_rows(&self) -> Result<(), String> {
+    /// Compares each client's dots, waiting records and loss with the marks of its row.
+    fn check_tracks_against_rows(&self) -> Result<(), String> {
         let context = self.result.row_context(self.now.at, 0);
         let snapshot = self.result.record_snapshot(self.now, &context);
         let rows = snapshot.records.ok_or("there are no rows")?;
@@ -257,12 +234,21 @@ impl Frame<'_> {
             lost,
         ];
 
-        for (panel, in_row) in [(Panel::Acks, of_producer), (Panel::Visibility, of_consumer)] {
-            let level = self.counts(panel)?.at(self.now.at);
-            let in_chart = [level.counted, level.waiting, self.lost_in(panel)?];
-            if in_chart != in_row {
+        let tracks = self.charts.tracks(Side::A);
+        for (track, in_row) in [(&tracks.acks, of_producer), (&tracks.reads, of_consumer)] {
+            let waiting = track.labels.iter().find_map(|label| match *label {
+                Label::Waiting(records) => Some(records),
+                _ => None,
+            });
+            // A track counts its waiting records only once one of them has waited a second.
+            let in_track = [
+                track.dots.iter().map(|dot| dot.records).sum(),
+                waiting.unwrap_or(in_row[1]),
+                lost_in(track),
+            ];
+            if in_track != in_row {
                 return Err(format!(
-                    "{panel:?} counts {in_chart:?}, and its row {in_row:?}"
+                    "a track counts {in_track:?}, and its row {in_row:?}"
                 ));
             }
         }
@@ -306,12 +292,6 @@ impl Frame<'_> {
         }
 
         let age = |record: &&RecordVerdict| self.now.at.since(record.sent.at);
-        let expected = waiting.iter().filter(|it| !self.is_lost(it.record)).count();
-        let level = self.counts(Panel::Acks)?.at(self.now.at);
-        if level.waiting != expected as u64 {
-            return Err(format!("{expected} records wait, beside {level:?}"));
-        }
-
         // Nobody waits for the ack of an `acks=0` send.
         let asks_for_ack = |record: &&&RecordVerdict| {
             !matches!(record.last_outcome, Some((Outcome::NoAnswerExpected, _)))
@@ -347,6 +327,14 @@ impl Frame<'_> {
             in_chart,
             unread.max().max(in_chart),
         )
+    }
+}
+
+/// The number of records that a track calls lost.
+fn lost_in(track: &ClientTrack) -> u64 {
+    match track.labels.first() {
+        Some(Label::Lost { records, .. }) => *records,
+        _ => 0,
     }
 }
 

@@ -1,13 +1,11 @@
-//! Checks which brokers each view shows as down and as leader.
+//! Checks which brokers Story, Steps and Messages show as down and as leader.
 
 use highwater_core::kafka::broker::Broker;
 use highwater_core::kafka::event::EventKind;
 use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis};
 use highwater_core::sim::{Instant, Run, Simulation};
-use highwater_diagram::charts::Charts;
 use highwater_diagram::marks::{Fill, Line};
 use highwater_diagram::messages::RowKind;
-use highwater_diagram::side::Side;
 use highwater_diagram::steps::Steps;
 use highwater_diagram::story::Story;
 use highwater_diagram::timeline::Lane;
@@ -38,7 +36,6 @@ pub fn check_broker_roles(case: &Case) -> Result<u64, String> {
 
     check_story(&views, &story)?;
     check_steps(&views, &samples)?;
-    check_charts(&views, &samples, &story.brokers)?;
     check_messages(&views, &samples)?;
 
     let last = state_at(&samples, views.run.end);
@@ -135,32 +132,6 @@ fn check_steps(views: &ViewInputs, samples: &[Sample]) -> Result<(), String> {
                     state_at(samples, row.at).is_down_and_is_leader(id),
                 )?;
             }
-        }
-    }
-    Ok(())
-}
-
-fn check_charts(
-    views: &ViewInputs,
-    samples: &[Sample],
-    brokers: &[BrokerId],
-) -> Result<(), String> {
-    let whole = TimelineOptions {
-        range: Some((Millis(0), Millis(u64::MAX))),
-        ..TimelineOptions::default()
-    };
-    let charts = Charts::new(&[views.source()], &whole, &Text::english()).describe(Side::A);
-
-    for &id in brokers {
-        let shown =
-            ["down", "crashed"].map(|word| charts.contains(&format!("Broker {id}: {word}")));
-        let was_down = samples
-            .iter()
-            .any(|sample| state_at(samples, sample.at).down.contains(id));
-        if shown.contains(&true) != was_down {
-            return Err(format!(
-                "Charts disagree on whether broker {id} is down: {charts}"
-            ));
         }
     }
     Ok(())

@@ -1,4 +1,7 @@
-//! Says what each strip must show, from the simulator's states and without the run's index.
+//! Says what each ribbon and each line of the plot must show, from the simulator's states and
+//! without the run's index.
+
+use std::collections::BTreeMap;
 
 use highwater_core::kafka::broker::{Broker, Process};
 use highwater_core::kafka::context::Context;
@@ -35,38 +38,78 @@ pub enum Tag {
 }
 
 pub type Tags = Vec<Tag>;
-/// The times at which the tags change, each with the new ones.
-pub type Changes = Vec<(Millis, Tags)>;
+/// The times at which a value changes, each with the new one.
+pub type Changes<T> = Vec<(Millis, T)>;
 
-/// The tags after all events of the millisecond `at`. `None` before the first event.
-pub fn tags_at(changes: &Changes, at: Millis) -> Option<&Tags> {
+/// The value after all events of the millisecond `at`. `None` before the first event.
+pub fn value_at<T>(changes: &Changes<T>, at: Millis) -> Option<&T> {
     let count = changes.partition_point(|(time, _)| *time <= at);
-    changes[..count].last().map(|(_, tags)| tags)
+    changes[..count].last().map(|(_, value)| value)
 }
 
-/// Runs a scenario. Also returns the changes of each replica's strip, then of the partition's.
-pub fn run_with_strips(case: &Case) -> (Run, Vec<Changes>) {
+/// The states of the replicas and of the partition during a run.
+#[derive(Default)]
+pub struct History {
+    pub replicas: BTreeMap<BrokerId, Replica>,
+    pub partition: Changes<Tags>,
+}
+
+#[derive(Default)]
+pub struct Replica {
+    pub tags: Changes<Tags>,
+    /// `None` while it acts as leader, or the elected leader does not.
+    pub lags: Changes<Option<Lags>>,
+}
+
+/// How far a replica's HW and LEO are behind the leader's.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub struct Lags {
+    /// `None` if it is down with an empty log. A wipe then resets its last HW without an event.
+    pub hw: Option<u64>,
+    pub leo: u64,
+}
+
+pub fn run_with_history(case: &Case) -> (Run, History) {
     let replicas = case.all_replicas();
-    let mut strips: Vec<Changes> = vec![Vec::new(); replicas.len() + 1];
+    let mut history = History::default();
     let mut past = Past::default();
 
     let run = case.run_watched(&mut |simulation, events| {
         past.catch_up(case, events);
-        let brokers = replicas
+        let now = simulation.now;
+        for broker in replicas
             .iter()
-            .filter_map(|id| simulation.cluster.broker(*id));
-        let all = brokers.map(|broker| broker_tags(simulation, broker, &replicas, &past));
-        for (changes, tags) in strips
-            .iter_mut()
-            .zip(all.chain([partition_tags(simulation)]))
+            .filter_map(|id| simulation.cluster.broker(*id))
         {
-            changes.pop_if(|(at, _)| *at == simulation.now);
-            if changes.last().is_none_or(|(_, before)| *before != tags) {
-                changes.push((simulation.now, tags));
-            }
+            let replica = history.replicas.entry(broker.id).or_default();
+            note(
+                &mut replica.tags,
+                now,
+                broker_tags(simulation, broker, &replicas, &past),
+            );
+            note(&mut replica.lags, now, lags_of(simulation, broker));
         }
+        note(&mut history.partition, now, partition_tags(simulation));
     });
-    (run, strips)
+    (run, history)
+}
+
+fn note<T: PartialEq>(changes: &mut Changes<T>, now: Millis, value: T) {
+    changes.pop_if(|(at, _)| *at == now);
+    if changes.last().is_none_or(|(_, before)| *before != value) {
+        changes.push((now, value));
+    }
+}
+
+fn lags_of(simulation: &Simulation, own: &Broker) -> Option<Lags> {
+    let cluster = &simulation.cluster;
+    let partition = &cluster.controller.partition;
+    let leader = cluster.broker(partition.leader?)?;
+    let leads = |broker: &Broker| broker.is_up() && broker.leader().is_some();
+    (leads(leader) && !leads(own) && partition.replicas.contains(&own.id)).then(|| Lags {
+        hw: (own.is_up() || own.leo().0 > 0).then(|| leader.hw().since(own.hw())),
+        leo: leader.leo().since(own.leo()),
+    })
 }
 
 /// The facts that only events give.
