@@ -65,9 +65,10 @@ pub enum Reason {
     Piped(Location),
     /// The command on this line has no output in the input.
     NoOutput(Location),
-    /// The command on this line, with an option such as `--under-replicated-partitions`, counted
-    /// this many partitions.
-    UnhealthyCount(Location, String, u32),
+    /// This is the first line of output that no reader understood.
+    UnreadOutput(Location),
+    /// The command on this line may leave out containers or pods that have stopped.
+    OmitsStopped(Location),
     /// The command on this line may have changed the cluster in a way that the output does not
     /// show.
     Changed(Location),

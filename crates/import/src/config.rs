@@ -92,6 +92,8 @@ impl Config {
         if let Some(at) = config.idempotence_conflict() {
             problems.push((at, Problem::IdempotenceNeedsAcksAll));
         }
+        // The user's value has replaced those that disagree.
+        problems.retain(|(_, it)| !matches!(it, Problem::Disagreement(name, _) if is_edited(name)));
         for (at, problem) in problems {
             parsed.warn(at, problem);
         }

@@ -9,7 +9,6 @@ mod analysis;
 mod answer;
 mod assessment;
 mod auto_creation;
-mod clean_exit;
 mod cluster;
 mod config;
 mod detect;

@@ -103,14 +103,16 @@ impl NodeSigns {
 
     /// Adds the signs in the partitions' own state, and returns the brokers that hold a replica.
     fn add_partition_signs(&mut self, partitions: &[(Location, Partition)]) -> BTreeSet<u32> {
-        // Whether each broker is in an ISR. `None` if it only holds observers, which never are.
+        // Whether each broker is in an ISR. `None` if only observers or damaged lines name it.
         let mut in_sync: BTreeMap<u32, Option<bool>> = BTreeMap::new();
         for (_, partition) in partitions {
             for &id in &partition.offline {
                 self.add(id, NodeTrouble::Down);
             }
+            let is_consistent = partition.is_consistent();
             for id in &partition.replicas {
-                let is_in_sync = (!partition.is_observer(*id)).then(|| partition.isr.contains(id));
+                let is_known = is_consistent && !partition.is_observer(*id);
+                let is_in_sync = is_known.then(|| partition.isr.contains(id));
                 let known = in_sync.entry(*id).or_default();
                 // `None < Some(false) < Some(true)`, so membership of one ISR is enough.
                 *known = is_in_sync.max(*known);
@@ -145,9 +147,9 @@ impl NodeSigns {
     fn add_unlisted(&mut self, hosts: &BTreeSet<u32>, transcript: &mut Transcript) {
         let mut listed = hosts.clone();
         for (at, node_list) in &self.node_lists {
-            if transcript.is_filtered(*at) {
+            if transcript.command_above(*at).is_filtered {
                 if !hosts.is_subset(node_list) {
-                    transcript.add_partial_node_list(*at);
+                    transcript.partial_node_list.get_or_insert(*at);
                 }
             } else if node_list.is_disjoint(hosts) {
                 // Some broker described the partitions, so a list without any of them does not show

@@ -11,7 +11,6 @@ use highwater_core::kafka::release::Version;
 use serde::{Deserialize, Serialize};
 
 use crate::auto_creation::AutoCreation;
-use crate::clean_exit::CleanExits;
 use crate::entry::{Entry, Layer, Scope, Section};
 use crate::keys;
 use crate::limit::InputLimit;
@@ -272,7 +271,6 @@ pub struct ParsedInput {
     pub quorum: ParsedQuorum,
     pub nodes: NodeSigns,
     pub transcript: Transcript,
-    pub clean_exits: CleanExits,
     pub has_client: bool,
     /// Whether a key shows that a client is Java's or librdkafka, which have the same default
     /// `acks`.
@@ -446,11 +444,6 @@ impl ParsedInput {
         }
         if partition.from_log {
             self.nodes.add_logged_change(&partition);
-        } else {
-            let topic = self.topics.get(&*partition.topic);
-            let header = topic.and_then(|it| it.partition_count).map(|(at, _)| at);
-            self.clean_exits
-                .add_description(at, &partition, header, &self.transcript);
         }
 
         let key = (partition.topic.clone(), partition.number);

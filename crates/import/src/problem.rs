@@ -147,6 +147,8 @@ pub enum Problem {
     SharedLogDirectory,
     /// The input does not show which volume holds a node's log.
     UncheckedStorage,
+    /// A container that mounts a node's data volume deletes files.
+    ErasedVolume,
     /// This key or variable names a log directory that was not checked.
     UnusedLogDirectory,
     /// ZooKeeper's data is deleted with its pods or containers.
@@ -227,7 +229,10 @@ impl Problem {
     pub(crate) fn is_storage_doubt(&self) -> bool {
         matches!(
             self,
-            Problem::UncheckedStorage | Problem::UnusedLogDirectory | Problem::TooManyConfigs(_)
+            Problem::UncheckedStorage
+                | Problem::ErasedVolume
+                | Problem::UnusedLogDirectory
+                | Problem::TooManyConfigs(_)
         )
     }
 

@@ -1,7 +1,7 @@
 //! Extracts facts from text in which several formats may be mixed.
 //!
 //! The readers run from the most distinctive format to the least. Each one blanks the lines it has
-//! used, and the last warns about remaining lines that look relevant.
+//! used, or marks them as read. The last ones warn about the lines that remain.
 
 mod attachment;
 mod blocks;
@@ -18,6 +18,7 @@ mod continuation;
 mod deployment;
 mod describe;
 mod document;
+mod erasure;
 mod fields;
 mod hcl;
 mod identify;
@@ -47,6 +48,7 @@ mod table;
 mod termination;
 mod tree;
 mod uncertain_config;
+mod unread;
 mod variables;
 mod yaml;
 mod zookeeper_image;
@@ -96,9 +98,7 @@ pub fn read(sources: &[Source]) -> Result<ParsedInput, InputLimit> {
     parsed.partitions.sort_by_key(|(at, _)| *at);
     parsed.entries.sort_by_key(|entry| entry.at);
 
-    if let Some(exit) = parsed.clean_exits.unexplained(&parsed.partitions) {
-        parsed.transcript.unnamed_outage.get_or_insert(exit);
-    }
+    parsed.transcript.judge_clean_exits(&parsed.partitions);
     attachment::mark_unmatched_msk_resources(&mut parsed);
     strimzi::drop_replaced_fields(&mut parsed);
     strimzi::warn_missing_node_pools(&mut parsed);
@@ -129,11 +129,15 @@ fn read_source(
     let width = lines.iter().map(|line| line.text.len()).max();
     reflow::apply(&mut lines, &mut joined, parsed);
 
-    completeness::warn_if_last_line_truncated(&lines, source.text.ends_with(['\n', '\r']), parsed);
+    completeness::warn_if_last_line_truncated(
+        &mut lines,
+        source.text.ends_with(['\n', '\r']),
+        parsed,
+    );
     let has_listing = listing::read(&mut lines, parsed);
-    outage::read(&lines, parsed);
+    outage::read(&mut lines, parsed);
     completeness::read(&mut lines, parsed);
-    session::read(&mut lines, width.unwrap_or_default(), parsed);
+    let commands = session::read(&mut lines, width.unwrap_or_default(), parsed);
 
     // Tool output and logs have fixed formats, so they are read before configs and code.
     for reader in [
@@ -153,11 +157,14 @@ fn read_source(
     let mut context = Context::new(&text);
     context.layer.profile = client::profile_of_file(&source.name);
     hcl::read(&mut lines, module, &context, parsed);
+    // The readers below accept any `key: value`, so their blanking does not show understanding.
+    let remaining = lines.clone();
     client::add_mirror_maker_defaults(&text, &lines, parsed);
     client::read_libraries(&mut lines, parsed);
     producer::read(&mut lines, parsed);
     comment::read(&mut lines, parsed);
     document::read_yaml(&mut lines, &context, parsed);
     properties::read(&lines, &context, parsed);
+    unread::find(&remaining, commands, parsed);
     has_listing
 }

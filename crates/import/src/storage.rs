@@ -16,6 +16,11 @@ use crate::problem::{Problem, VolumeFault};
 /// Each container is checked against each config file, so their number is limited.
 const MAX_CONFIGS: usize = 100;
 
+/// The directories that a host empties when it restarts.
+const TEMPORARY_HOST_DIRECTORIES: [&str; 4] = ["/tmp", "/dev/shm", "/run", "/var/run"];
+/// The directories below those at which desktop systems mount disks.
+const HOST_DISK_DIRECTORIES: [&str; 2] = ["/run/media", "/run/desktop"];
+
 /// The containers that run a node, and the keys of config files that may place its log.
 #[derive(Default)]
 pub struct ParsedStorage {
@@ -66,6 +71,8 @@ pub struct ContainerLogs {
 /// A mount, with the facts that the declaration of its volume adds.
 pub struct Volume {
     pub at: Location,
+    /// The volume's name, or the directory of the host.
+    pub name: String,
     /// The path in the container.
     pub target: String,
     pub durability: Durability,
@@ -225,12 +232,10 @@ pub fn check(parsed: &mut ParsedInput) {
         mut containers,
         config_keys,
     } = take(&mut parsed.storage);
-    // A config file alone shows no volumes, so there is nothing to check its directories against.
-    if containers.is_empty() {
-        return;
-    }
 
-    let is_read = containers.iter().any(|it| it.logs.reads_config_file);
+    // Without a container, a config file names the directories of a host.
+    let is_on_host = containers.is_empty();
+    let is_read = is_on_host || containers.iter().any(|it| it.logs.reads_config_file);
     let ignoring = containers.iter().find(|it| it.logs.ignores_config_file);
     let mut configs = Vec::new();
     for section in parsed.broker_files.clone() {
@@ -248,12 +253,22 @@ pub fn check(parsed: &mut ParsedInput) {
                     config.set(setting, &key.value, key.at);
                 }
                 Some(_) if ignoring.is_some_and(|it| it.would_keep(key)) => {}
+                None if is_on_host => {}
                 _ => parsed.warn(key.at, Problem::UnusedLogDirectory),
             }
         }
         configs.push(config);
     }
 
+    if is_on_host && parsed.unknown_workload.is_none() {
+        let problem = Problem::UnfitVolume(VolumeFault::TemporaryHostDirectory);
+        let default = LogDirectory::default();
+        let logs = configs.iter().flat_map(|it| it.directories(&default));
+        let temporary = logs.filter(|it| is_temporary(&it.path));
+        for at in temporary.filter_map(|it| it.named_at) {
+            parsed.warn(at, problem.clone());
+        }
+    }
     if configs.len() > MAX_CONFIGS {
         for container in containers.extract_if(.., |it| it.logs.reads_config_file) {
             parsed.warn(container.at, Problem::TooManyConfigs(MAX_CONFIGS));
@@ -284,4 +299,9 @@ pub fn judge(containers: &[Container], configs: &[LogSettings]) -> Vec<(Location
         }
     }
     problems
+}
+
+pub fn is_temporary(path: &Path) -> bool {
+    let is_in = |directories: &[&str]| directories.iter().any(|it| path.starts_with(it));
+    is_in(&TEMPORARY_HOST_DIRECTORIES) && !is_in(&HOST_DISK_DIRECTORIES)
 }

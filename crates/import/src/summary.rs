@@ -209,6 +209,9 @@ fn down_or_lagging_replicas(
     let has_electable = !partition.isr.is_empty() || !partition.elr.is_empty();
     let awaits_leader = partition.leader.is_none() && has_electable;
 
+    // A state that Kafka cannot be in, such as a line that ends after `Isr:`, shows no cause.
+    let is_consistent = partition.is_consistent();
+
     partition.replicas.iter().filter_map(move |id| {
         let is_in_isr = partition.isr.contains(id);
         // Without a leader, a member of the ISR or the ELR must be down, or it would have been
@@ -216,7 +219,7 @@ fn down_or_lagging_replicas(
         let is_down = (partition.offline.contains(id) && !is_in_isr)
             || (partition.leader.is_none() && (is_in_isr || partition.elr.contains(id)));
         let is_waiting = awaits_leader && !report.cluster.troubles.contains_key(id);
-        let is_behind = !(is_in_isr || is_waiting || partition.is_observer(*id));
+        let is_behind = is_consistent && !(is_in_isr || is_waiting || partition.is_observer(*id));
         (is_down || is_behind).then_some((*id, is_down))
     })
 }

@@ -1,12 +1,13 @@
 //! The doubts that the commands in a pasted terminal session raise about their output.
 //!
-//! Output may be missing or filtered, or a command may have changed the cluster. The `add_*` methods
+//! Output may be missing or filtered, or a command may have changed the cluster. The readers
 //! collect the evidence, and [`Transcript::doubts`] reports what other output has not resolved.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::answer::Reason;
 use crate::location::Location;
+use crate::partition::Partition;
 
 /// The part of a cluster's state that a command prints.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -53,7 +54,7 @@ pub struct CommandFacts {
 pub struct Transcript {
     // Which commands and output the input has.
     /// Each command, by its first line.
-    commands: BTreeMap<Location, CommandFacts>,
+    pub commands: BTreeMap<Location, CommandFacts>,
     /// The kinds of output anywhere in the input.
     shown: BTreeSet<OutputKind>,
     /// The kinds of output that a visible command printed without a filter. Filters hide nothing
@@ -66,9 +67,13 @@ pub struct Transcript {
     /// For each kind, the last command whose output passed through a filter such as `grep`.
     filters: BTreeMap<OutputKind, Location>,
     /// The commands that printed nothing, unless later output makes up for it.
-    without_output: BTreeMap<OutputKind, Reason>,
+    pub without_output: BTreeMap<OutputKind, Location>,
     /// The commands whose output went to a file or another program.
-    redirected: BTreeMap<OutputKind, Location>,
+    pub redirected: BTreeMap<OutputKind, Location>,
+    /// The first command whose listing may omit a container or pod that has stopped.
+    pub listing_without_stopped: Option<Location>,
+    /// The first line of output that no reader understood.
+    unread: Option<Location>,
 
     // Changes to the cluster.
     /// The last command that creates a topic, unless a complete list of partitions follows it.
@@ -79,9 +84,11 @@ pub struct Transcript {
 
     // Signs of trouble in the output itself.
     /// The first filtered list of nodes that omits a broker with a replica.
-    partial_node_list: Option<Location>,
+    pub partial_node_list: Option<Location>,
     /// A line which shows that a server is down, without its node id.
     pub unnamed_outage: Option<Location>,
+    /// The containers that have ended without an error, and that may be brokers.
+    pub clean_exits: Vec<Location>,
     /// A list of the running nodes that has no broker with a replica.
     pub node_list_without_brokers: Option<Location>,
     /// Whether some output shows trouble that later output of the same kind does not.
@@ -89,60 +96,46 @@ pub struct Transcript {
 }
 
 impl Transcript {
-    pub fn add_command(&mut self, at: Location, facts: CommandFacts) {
-        self.commands.insert(at, facts);
-    }
-
     /// The facts about the command that printed the line `at`.
     pub fn command_above(&self, at: Location) -> CommandFacts {
-        self.locate_command_above(at).1
-    }
-
-    /// Like [`Self::command_above`], with the command's line, or else the start of the source.
-    fn locate_command_above(&self, at: Location) -> (Location, CommandFacts) {
         let start = Location { line: 0, ..at };
         let command = self.commands.range(start..=at).next_back();
-        command.map_or((start, CommandFacts::default()), |(at, facts)| {
-            (*at, *facts)
-        })
+        command.map(|(_, facts)| *facts).unwrap_or_default()
     }
 
-    /// Whether the line `at` was printed after the line `earlier`, and without a visible filter.
-    pub fn is_whole_output_after(&self, at: Location, earlier: Location) -> bool {
-        let (command, facts) = self.locate_command_above(at);
+    /// A broker that shuts down cleanly leaves its ISRs first, so its exit is no cause for doubt if
+    /// the cluster is described only afterwards. `partitions` is in the order of the input.
+    pub fn judge_clean_exits(&mut self, partitions: &[(Location, Partition)]) {
+        let first = partitions.iter().find(|(_, it)| !it.from_log);
+        let (Some(&exit), Some((at, _))) = (self.clean_exits.last(), first) else {
+            return;
+        };
+
+        let facts = self.command_above(*at);
         // kcat's own output says that it lists one topic.
-        let has_filter = self
-            .topic_filter
-            .is_some_and(|it| (command..=at).contains(&it));
-        let may_be_older = facts.prints_file && earlier < command;
-        let is_below = at.source == earlier.source && earlier < at;
-        is_below && !(facts.is_filtered || has_filter || may_be_older)
-    }
-
-    pub fn is_filtered(&self, at: Location) -> bool {
-        self.command_above(at).is_filtered
-    }
-
-    pub fn add_partial_node_list(&mut self, at: Location) {
-        self.partial_node_list.get_or_insert(at);
+        let has_filter = self.topic_filter.is_some_and(|it| it <= *at);
+        let may_be_older =
+            facts.prints_file && self.commands.keys().any(|it| exit < *it && it < at);
+        let described = partitions.iter().map(|(at, _)| at);
+        let mut places = self.clean_exits.iter().chain(described);
+        let is_below = exit < *at && places.all(|it| it.source == exit.source);
+        if !is_below || facts.is_filtered || has_filter || may_be_older {
+            self.unnamed_outage.get_or_insert(exit);
+        }
     }
 
     pub fn add_filter(&mut self, at: Location, kind: OutputKind, filter: Filter) {
         match filter {
             Filter::Topics => self.topic_filter = Some(at),
             // A filtered list of nodes hides nothing if it still names every broker. See
-            // `add_partial_node_list`.
+            // `partial_node_list`.
             Filter::Lines if kind == OutputKind::Nodes => {}
             Filter::Lines => _ = self.filters.insert(kind, at),
         }
     }
 
-    pub fn add_missing_output(&mut self, kind: OutputKind, reason: Reason) {
-        self.without_output.insert(kind, reason);
-    }
-
-    pub fn add_redirected_output(&mut self, at: Location, kind: OutputKind) {
-        self.redirected.insert(kind, at);
+    pub fn add_unread(&mut self, at: Location) {
+        self.unread = Some(self.unread.map_or(at, |first| first.min(at)));
     }
 
     /// Records that the input shows output of a kind, whatever printed it.
@@ -186,24 +179,21 @@ impl Transcript {
                 _ => Reason::Piped(*at),
             });
 
-        let without_output = self.without_output.iter();
         let missing = self
             .redirected
             .iter()
             .filter(|(kind, _)| !self.shown.contains(kind))
-            .map(|(kind, at)| (kind, Reason::NoOutput(*at)))
-            .chain(without_output.map(|(kind, reason)| (kind, reason.clone())))
+            .chain(&self.without_output)
             .filter(|(kind, _)| matters(kind))
-            .map(|(_, reason)| reason);
+            .map(|(_, at)| Reason::NoOutput(*at));
 
-        let partial_list = if self.complete.contains(&OutputKind::Nodes) {
-            None
-        } else {
-            self.partial_node_list
-        };
+        let has_whole_list = self.complete.contains(&OutputKind::Nodes);
+        let partial_list = self.partial_node_list.filter(|_| !has_whole_list);
         let others = [
             self.unnamed_outage.map(Reason::UnnamedOutage),
             self.change.map(Reason::Changed),
+            self.unread.map(Reason::UnreadOutput),
+            self.listing_without_stopped.map(Reason::OmitsStopped),
             partial_list.map(Reason::Piped),
             self.node_list_without_brokers.map(Reason::NoBrokerListed),
         ];

@@ -43,17 +43,21 @@ impl ConfigBlock {
     fn contains(&self, line: &Line) -> bool {
         let text = line.text;
         match self.format {
+            _ if line.is_log() => false,
             Format::Configs => {
                 ["sensitive=", "synonyms=", "_CONFIG:"]
                     .iter()
                     .any(|word| text.contains(word))
-                    || text.trim_end().ends_with('}')
+                    || (text.trim_end().ends_with('}') && !text.contains('"'))
                     || (line.indent() > 0 && text.contains('='))
             }
             // A logged block continues with `key = value` lines, and with the wrapped lines of a
-            // list.
+            // list. The logger's name may end it.
             _ => {
-                text.contains(" =") || text.contains("\t=") || text.trim_end().ends_with([',', ']'])
+                text.contains(" =")
+                    || text.contains("\t=")
+                    || text.trim_end().ends_with([',', ']'])
+                    || text.ends_with("Config)")
             }
         }
     }

@@ -63,7 +63,8 @@ pub fn read(command: &str, at: Location, context: &mut Context, parsed: &mut Par
             let mut files = targets
                 .filter(|it| it.ends_with("server.properties"))
                 .peekable();
-            if files.peek().is_some() && !files.any(|it| config_file::is_read_from(image, it)) {
+            if files.peek().is_some() && !files.any(|it| config_file::is_read_from(image, tag, it))
+            {
                 parsed.add_uncertain_config(at, UncertainConfig::UndecidedConfigFile);
             }
         }

@@ -5,7 +5,7 @@
 //!
 //! | Sign | Example | Found by |
 //! |---|---|---|
-//! | A line says so | `Error while executing …`, or `...` after a partition | [`read`] |
+//! | A line says so | `Error while executing …` | [`read`] |
 //! | The last line stops early | `Isr: 1,` | [`warn_if_last_line_truncated`] |
 //! | The parts do not add up | `PartitionCount: 3` above two partitions | [`warn_incomplete_topics`] |
 
@@ -44,19 +44,11 @@ const ERROR_PHRASES: [&str; 9] = [
     "closed by remote host",
 ];
 
-/// Warns about and blanks error messages, and an ellipsis that follows a partition.
+/// Warns about and blanks error messages.
 pub fn read(lines: &mut [Line], parsed: &mut ParsedInput) {
-    let mut follows_partition = false;
-    for line in lines {
-        let text = line.text.trim();
-        if is_error(line) {
-            parsed.warn(line.at, Problem::CommandFailed);
-            line.text = "";
-        } else if follows_partition && is_ellipsis(text) {
-            parsed.warn(line.at, Problem::Truncated);
-            line.text = "";
-        }
-        follows_partition = has_isr_column(text);
+    for line in lines.iter_mut().filter(|line| is_error(line)) {
+        parsed.warn(line.at, Problem::CommandFailed);
+        line.text = "";
     }
 }
 
@@ -75,40 +67,33 @@ fn is_error(line: &Line) -> bool {
                 || ERROR_PHRASES.iter().any(|phrase| text.contains(phrase))))
 }
 
-fn is_ellipsis(text: &str) -> bool {
-    let text = text.trim_start_matches(['[', '(', '<', '-', ' ']);
-    ["...", "…", "snip", "More-", "truncated", "output truncated"]
-        .iter()
-        .any(|mark| text.starts_with(mark))
-}
-
-fn has_isr_column(text: &str) -> bool {
-    text.contains("Isr:") || text.contains("isrs:")
-}
-
 /// Warns if `kafka-topics.sh --describe` output is cut off in its last line, even if the fields
-/// before the cut parse. The line then ends in one of these ways:
-///
-/// - inside a list, as `Isr: 1,`;
-/// - as `Isr: 1` without a line end, in output that goes on to the ELR columns;
-/// - inside the first word of the next partition's line, as `Top`.
-pub fn warn_if_last_line_truncated(lines: &[Line], has_line_end: bool, parsed: &mut ParsedInput) {
-    let [earlier @ .., previous, last] = lines else {
+/// before the cut parse. The line then ends inside a list, as `Isr: 1,`, or as `Isr: 1` without a
+/// line end, in output that goes on to the ELR columns.
+pub fn warn_if_last_line_truncated(
+    lines: &mut [Line],
+    has_line_end: bool,
+    parsed: &mut ParsedInput,
+) {
+    let [earlier @ .., last] = lines else {
         return;
     };
 
     let text = last.text.trim();
     let has_last_column = |line: &Line| line.text.contains("LastKnownElr:");
     // A tab and `E` may be all that is left of the `Elr:` label.
-    let has_elr_columns =
-        text.contains("\tE") || earlier.iter().chain([previous]).any(has_last_column);
+    let has_elr_columns = text.contains("\tE") || earlier.iter().any(has_last_column);
     let lacks_column =
         !has_line_end && text.contains("Isr:") && has_elr_columns && !has_last_column(last);
 
-    let in_partition = has_isr_column(text) && (text.ends_with(',') || lacks_column);
-    let in_first_word = has_isr_column(previous.text) && "Topic".starts_with(text);
-    if in_partition || in_first_word {
+    let has_isr = !earlier.is_empty() && (text.contains("Isr:") || text.contains("isrs:"));
+    if has_isr && (text.ends_with(',') || lacks_column) {
         parsed.warn(last.at, Problem::Truncated);
+        // The rest of an ISR that was cut would look like brokers that have left it.
+        let (label, list) = text.rsplit_once(':').unwrap_or_default();
+        if (label.ends_with("Isr") || label.ends_with("isrs")) && !list.contains('E') {
+            last.text = "";
+        }
     }
 }
 

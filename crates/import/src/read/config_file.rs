@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 use std::path::Path;
 
 use super::container;
-use super::image::Image;
+use super::image::{Image, OLD_BITNAMI_CONFIG};
 use super::mount::{self, Mount};
 use super::tree::Node;
 
@@ -26,11 +26,8 @@ pub enum ConfigFile<'a> {
 }
 
 /// `None` if the container has no config file. A Compose file's `empty_volumes` hold none.
-pub fn find<'a>(
-    node: &'a Node,
-    image: Image,
-    empty_volumes: &BTreeSet<String>,
-) -> Option<ConfigFile<'a>> {
+pub fn find<'a>(node: &'a Node, empty_volumes: &BTreeSet<String>) -> Option<ConfigFile<'a>> {
+    let (image, tag, _) = container::broker_image(node)?;
     let is_empty = |mount: &Mount| {
         mount.starts_empty || mount.source.is_some_and(|it| empty_volumes.contains(it))
     };
@@ -59,13 +56,16 @@ pub fn find<'a>(
     if let Some(mount) = find(&|target| target == Path::new(CONFLUENT_TEMPLATE)) {
         return Some(ConfigFile::Undecided(mount));
     }
-    if let Some(mount) = find(&|target| is_read_from(image, target)) {
+    if let Some(mount) = find(&|target| is_read_from(image, tag, target)) {
         return Some(ConfigFile::Read(mount));
     }
 
     let mount = find(&|target| USUAL_PATH_ENDS.iter().any(|end| target.ends_with(end)))?;
-    // A command that does more than call the image's script may copy the file.
-    Some(if words.nth(1).is_some() {
+    // A command that does more than call the image's script may copy the file. What Debezium's
+    // image and Bitnami's older ones do with a file depends on their variables and their build.
+    let is_unknown =
+        image == Image::Debezium || image.config_directories(tag) == OLD_BITNAMI_CONFIG;
+    Some(if words.nth(1).is_some() || is_unknown {
         ConfigFile::Undecided(mount)
     } else {
         ConfigFile::Ignored(mount)
@@ -73,8 +73,8 @@ pub fn find<'a>(
 }
 
 /// Whether the image reads a config from a mount at `target`, which is the file or its directory.
-pub fn is_read_from(image: Image, target: impl AsRef<Path>) -> bool {
+pub fn is_read_from(image: Image, tag: &str, target: impl AsRef<Path>) -> bool {
     let target = target.as_ref();
-    let mut directories = image.config_directories().iter().map(Path::new);
+    let mut directories = image.config_directories(tag).iter().map(Path::new);
     directories.any(|it| target == it || target == it.join(FILE_NAME))
 }

@@ -45,6 +45,14 @@ pub fn image_name(node: &Node) -> Option<&str> {
         .filter(|name| !name.is_empty())
 }
 
+/// The owner and the name of a container's image. The owner is empty for an official image.
+pub fn owner_and_name(node: &Node) -> Option<(&str, &str)> {
+    let mut parts = image_name(node)?.rsplit('/');
+    let name = parts.next()?.split([':', '@']).next()?;
+    let is_owner = |part: &&str| *part != "library" && !part.contains(['.', ':']);
+    Some((parts.next().filter(is_owner).unwrap_or_default(), name))
+}
+
 /// Returns the broker image of a container or Helm chart, its tag, and the node that states the
 /// tag. `None` if the image is unknown or only runs a command-line tool.
 pub fn broker_image(node: &Node) -> Option<(Image, &str, &Node)> {
@@ -57,12 +65,9 @@ pub fn broker_image(node: &Node) -> Option<(Image, &str, &Node)> {
 
 /// Guesses whether a container runs a broker, even with an unknown image such as `acme/kafka`.
 pub fn seems_to_run_broker(node: &Node) -> bool {
-    let is_kafka = |name: &str| {
-        let last = name.rsplit('/').next().unwrap_or_default();
-        last.split([':', '@']).next() == Some("kafka")
-    };
+    let is_kafka = owner_and_name(node).is_some_and(|(_, name)| name == "kafka");
     let mounts_file = mount::all(node).any(|it| it.target.ends_with("/server.properties"));
-    (image_name(node).is_some_and(is_kafka) || mounts_file) && !runs_only_tool(node)
+    (is_kafka || mounts_file) && !runs_only_tool(node)
 }
 
 /// Whether a container only runs a command-line tool, for example to create topics, or idles with
@@ -118,12 +123,8 @@ pub fn may_ignore_environment(node: &Node) -> bool {
 
 /// Whether a container runs a known image of Kafka Connect.
 pub fn runs_connect(node: &Node) -> bool {
-    let Some((path, last)) = image_name(node).and_then(|name| name.rsplit_once('/')) else {
-        return false;
-    };
-    let owner = path.rsplit('/').next().unwrap_or_default();
-    let name = last.split([':', '@']).next().unwrap_or_default();
-    CONNECT_IMAGES.contains(&&*format!("{owner}/{name}"))
+    owner_and_name(node)
+        .is_some_and(|(owner, name)| CONNECT_IMAGES.contains(&&*format!("{owner}/{name}")))
 }
 
 /// The place and the value of an environment variable. Its last definition counts.

@@ -30,7 +30,8 @@ pub fn wrapped(previous: &str, next: &str, width: usize) -> Option<Continuation>
     let is_program =
         program::is_known(first_word) && !(may_split_word && ends_path(before, first_word));
     let is_other_command = is_plain_command(after) && !is_cut_short(before, after);
-    if is_program || is_other_command || is_message(after) {
+    let is_count = after.parse::<u32>().is_ok() && !before.ends_with(|c| matches!(c, '0'..=':'));
+    if is_program || is_other_command || is_count || is_message(after) {
         return None;
     }
 

@@ -147,7 +147,7 @@ impl Deployment<'_> {
         if let Some(file) = node.get("env_file").or(node.get("envFrom")) {
             self.warn_external_config_file(file);
         }
-        match config_file::find(node, image, &self.parsed.empty_volumes) {
+        match config_file::find(node, &self.parsed.empty_volumes) {
             Some(ConfigFile::Read(mount)) => self.expect_config_file(mount),
             Some(ConfigFile::Undecided(part)) => {
                 self.expect_config_file(part);

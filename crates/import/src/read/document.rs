@@ -283,6 +283,15 @@ impl<'a> Visitor<'a> {
     fn visit_entries(&mut self, node: &'a Node, context: &Context) {
         let is_resource = node.has_any(&["kind"]);
         let is_compose = node.has_any(&["services"]);
+
+        // The state of a pod or a container is not read. Kafka's operators say if they are ready.
+        let state = node.get(if is_resource { "status" } else { "State" });
+        let is_ready = node.text("kind").is_some_and(|it| it.starts_with("Kafka"))
+            && uncertain_config::unready_status(node).is_none();
+        if state.is_some_and(|it| !it.entries().is_empty()) && !is_ready {
+            self.parsed.transcript.add_unread(self.lines[0].at);
+        }
+
         for (key, child) in node.entries() {
             match &**key {
                 // Skip a Kubernetes resource's metadata and status, because they can hold outdated

@@ -145,8 +145,7 @@ fn identify_container(node: &Node) -> SoftwareMatch {
         return SoftwareMatch::Known(&known::TOOLS);
     }
 
-    let is_built = node.has_any(&["build"]);
-    if is_built {
+    if node.has_any(&["build"]) {
         return SoftwareMatch::Known(&known::PASS_THROUGH_RESOURCE);
     }
     if container::runs_connect(node) {
@@ -156,13 +155,9 @@ fn identify_container(node: &Node) -> SoftwareMatch {
     let Some((image, tag, _)) = container::broker_image(node) else {
         return SoftwareMatch::Known(&known::PASS_THROUGH_RESOURCE);
     };
-    if container::calls_kafka_server_start(node)
-        || (image == Image::Bitnami
-            && matches!(
-                config_file::find(node, image, &BTreeSet::new()),
-                Some(ConfigFile::Read(_))
-            ))
-    {
+    let config = config_file::find(node, &BTreeSet::new());
+    let prefers_file = image == Image::Bitnami && matches!(config, Some(ConfigFile::Read(_)));
+    if container::calls_kafka_server_start(node) || prefers_file {
         return SoftwareMatch::Known(&known::CUSTOM_CONFIG_CONTAINER);
     }
     if container::may_ignore_environment(node) {

@@ -1,12 +1,14 @@
 //! Container images of brokers: their names, the Kafka release in their tags, and their log
 //! directories.
 
+use highwater_core::kafka::release::Version;
+
 use super::release::{leading_version, strip_scala_version};
 use crate::entry::Scope;
 use crate::keys::VERSION;
 use crate::location::Location;
 use crate::log_directory::LogSetting::{self, Dir, Dirs, Metadata};
-use crate::parsed_input::ParsedInput;
+use crate::parsed_input::{ParsedInput, resolve_placeholder};
 use crate::problem::UncertainConfig;
 use crate::software::{self as known, Software};
 
@@ -14,6 +16,8 @@ use crate::software::{self as known, Software};
 pub const KAFKA_LOG_DIRECTORY: &str = "/tmp/kafka-logs";
 /// The log directory in Kafka's sample config for KRaft.
 pub const SAMPLE_LOG_DIRECTORY: &str = "/tmp/kraft-combined-logs";
+/// Before Kafka 3.6, the variables of Bitnami's image may override a config anywhere else.
+pub const OLD_BITNAMI_CONFIG: &[&str] = &["/bitnami/kafka/config"];
 
 /// Where an image keeps its log.
 pub struct LogLayout {
@@ -81,15 +85,18 @@ impl Image {
         })
     }
 
-    /// The directories from which the image reads a user's `server.properties`. Confluent's images
-    /// start from a file that they generate.
-    pub fn config_directories(self) -> &'static [&'static str] {
+    /// The directories from which the image is known to read a user's `server.properties`.
+    /// Confluent's images start from a file that they generate.
+    pub fn config_directories(self, tag: &str) -> &'static [&'static str] {
+        let release = leading_version(resolve_placeholder("", tag));
+        let is_old =
+            release == "2" || Version::of_release(release).is_some_and(|it| it < Version::V3_6);
         match self {
             Image::Apache | Image::ApacheNative => &["/mnt/shared/config"],
+            Image::Bitnami if is_old => OLD_BITNAMI_CONFIG,
             Image::Bitnami => &["/bitnami/kafka/config", "/opt/bitnami/kafka/config"],
-            Image::Debezium => &["/kafka/config"],
             Image::Wurstmeister => &["/opt/kafka/config"],
-            Image::Confluent | Image::ConfluentLocal | Image::Strimzi => &[],
+            Image::Confluent | Image::ConfluentLocal | Image::Debezium | Image::Strimzi => &[],
         }
     }
 

@@ -117,7 +117,9 @@ pub fn read(lines: &mut [Line], parsed: &mut ParsedInput) {
             [count, "topics:", ""] if id(count).is_some() => {
                 listing.announced_topics = Some(line.at).zip(count.parse().ok())
             }
-            ["broker", broker, "at"] => listing.add_broker(broker, parsed),
+            ["broker", broker, "at"] if listing.start.is_some() && listing.topics == 0 => {
+                listing.add_broker(broker, parsed)
+            }
             ["topic", name, "with"] => {
                 if listing.announced_topics.is_none() && listing.topics == 0 {
                     parsed.warn(line.at, Problem::MissingHeader);

@@ -17,6 +17,8 @@ pub struct Line<'a> {
     pub is_quoted: bool,
     /// Whether the line is a healthy row of a listing, and so no command, whatever names it has.
     pub is_healthy_row: bool,
+    /// Whether a reader has understood the line, and left its text for the others.
+    pub is_read: bool,
     /// Empty once a reader has used the line.
     pub text: &'a str,
 }
@@ -29,6 +31,16 @@ impl Line<'_> {
     pub fn is_comment(&self) -> bool {
         let text = self.text.trim_start();
         text.starts_with(['#', '!', ';']) || text.starts_with("//")
+    }
+
+    /// Whether a logger's level precedes any `=`, as it does not in `log4j.rootLogger=INFO`.
+    pub fn is_log(&self) -> bool {
+        let start = self.text.split('=').next().unwrap_or_default();
+        let mut words = start.trim_end().split([' ', '[', ']', '"', '|']);
+        // The last word is a value in `level: INFO`.
+        words.next_back();
+        words.any(|it| ["DEBUG", "INFO", "WARN", "ERROR", "FATAL"].contains(&it))
+            || self.text.contains(" level=")
     }
 }
 
@@ -97,6 +109,7 @@ pub fn split<'a>(
                 section,
                 is_quoted,
                 is_healthy_row: false,
+                is_read: false,
                 text,
             });
         }
@@ -106,14 +119,15 @@ pub fn split<'a>(
 
 /// Whether a line separates YAML documents, or announces another file.
 fn starts_section(line: &str) -> bool {
-    let names_file = line.trim_end_matches(':').ends_with(".properties")
-        && !line.contains('=')
-        && line.split(' ').count() <= 2;
     matches!(line, "---" | "#---")
         || line.starts_with("--- ")
-        || line.starts_with("==> ")
         || line.contains("$ cat ")
-        || names_file
+        || names_file(line)
+}
+
+pub fn names_file(line: &str) -> bool {
+    let is_name = line.trim_end_matches(':').ends_with(".properties") && !line.contains('=');
+    line.starts_with("==> ") || (is_name && line.split(' ').count() <= 2)
 }
 
 /// Removes email quote markers (`> `) and the service name of `docker compose logs` (`kafka-1  | `).

@@ -9,6 +9,7 @@ use std::num::NonZeroU32;
 
 use super::line::Line;
 use super::session::kind_shown;
+use crate::location::Location;
 use crate::parsed_input::ParsedInput;
 use cells::Cell;
 
@@ -17,6 +18,8 @@ const STATE_HEADINGS: [&str; 3] = ["STATUS", "STATE", "State"];
 const READY_HEADINGS: [&str; 2] = ["READY", "READY PODS"];
 /// The columns with the number that a plain count of ready pods has to reach.
 const DESIRED_HEADINGS: [&str; 3] = ["DESIRED", "PODS", "REPLICAS"];
+/// The values of fields as `kubectl get -o custom-columns` prints them.
+const RAW_VALUES: [&str; 4] = ["true", "false", "<none>", "map["];
 /// A longer line is no header. This bounds the work for each row.
 const MAX_HEADINGS: usize = 32;
 
@@ -53,44 +56,40 @@ const CONTAINER_STATES: [&str; 10] = [
 pub fn read(lines: &mut [Line], parsed: &mut ParsedInput) -> bool {
     let mut has_listing = false;
     let mut header: Option<Header> = None;
-    let mut first_empty_set = None;
-    let mut has_running = false;
     for line in lines {
         if let Some(found) = Header::parse(line) {
-            // `kubectl get all` goes on with tables that have no states.
             header = found.shows_health().then_some(found);
             has_listing |= header.is_some();
+            line.is_read = header.is_some();
             continue;
         }
 
         let in_columns = Row::parse(line, header.as_ref());
         let is_in_table = in_columns.is_some() && header.is_some();
-        let Some(row) = in_columns.or_else(|| Row::parse_unaligned_exit(line)) else {
+        let Some(row) = in_columns.or_else(|| Row::parse_unaligned(line)) else {
             header = header.filter(|header| header.is_decorated_by(line));
+            line.is_read = header.as_ref().is_some_and(|it| it.has(&["State"]));
             continue;
         };
+        if let Some(header) = header.as_ref().filter(|_| row.is_unreadable) {
+            parsed.transcript.add_unread(header.at);
+            continue;
+        }
 
         let is_healthy = row.is_serving() || row.has_finished();
         line.is_healthy_row = is_healthy && is_in_table;
+        line.is_read = true;
         if !is_healthy {
             parsed.transcript.unnamed_outage.get_or_insert(line.at);
         } else if row.has_finished() && !row.is_job {
-            parsed.clean_exits.add(line.at);
-        } else if row.is_empty_set {
-            first_empty_set.get_or_insert(line.at);
-        } else {
-            has_running |= row.is_serving();
+            parsed.transcript.clean_exits.push(line.at);
         }
-    }
-
-    // A Deployment keeps its old ReplicaSets, so an empty one matters only if nothing else runs.
-    if !has_running && let Some(at) = first_empty_set {
-        parsed.transcript.unnamed_outage.get_or_insert(at);
     }
     has_listing
 }
 
 struct Header<'a> {
+    at: Location,
     cells: Vec<Cell<'a>>,
     indent: usize,
 }
@@ -103,6 +102,7 @@ impl<'a> Header<'a> {
         }
 
         let header = Header {
+            at: line.at,
             cells: cells::split(line.text),
             indent: line.indent(),
         };
@@ -126,13 +126,14 @@ impl<'a> Header<'a> {
 }
 
 /// The health of one container, pod or other resource.
+#[derive(Default)]
 struct Row<'a> {
     states: Vec<&'a str>,
     /// Whether the row has a READY column that does not say that everything is ready.
     is_unready: bool,
-    /// Whether it is a ReplicaSet or a DaemonSet that wants no pods.
-    is_empty_set: bool,
     is_job: bool,
+    /// Whether it has a raw value such as `true` for a state, or is a ReplicaSet that wants no pods.
+    is_unreadable: bool,
 }
 
 impl<'a> Row<'a> {
@@ -168,11 +169,12 @@ impl<'a> Row<'a> {
                 .map(|(_, text)| *text)
         };
 
+        // A workload without pods was scaled down.
         let desired = under(&DESIRED_HEADINGS).find(|count| !count.is_empty());
-        let is_empty_set = under(&["DESIRED"]).any(|count| count == "0");
-        // Any other workload without pods was scaled down.
-        let desired = desired.filter(|count| *count != "0" || is_empty_set);
+        let desired = desired.filter(|count| *count != "0");
         let is_ready = |cell| is_full_count(cell) || cell == "True" || Some(cell) == desired;
+        let mut health = under(&STATE_HEADINGS).chain(under(&READY_HEADINGS));
+        let has_raw_value = health.any(|cell| RAW_VALUES.iter().any(|it| cell.contains(it)));
 
         let is_job = if let Some(service) = under(&["SERVICE"]).next() {
             job::is_service(service)
@@ -186,8 +188,8 @@ impl<'a> Row<'a> {
         Row {
             states: under(&STATE_HEADINGS).collect(),
             is_unready: !under(&READY_HEADINGS).all(is_ready),
-            is_empty_set,
             is_job,
+            is_unreadable: has_raw_value || under(&["DESIRED"]).any(|count| count == "0"),
         }
     }
 
@@ -209,24 +211,22 @@ impl<'a> Row<'a> {
         (ready.is_some() || !states.is_empty()).then(|| Row {
             states,
             is_unready: ready.is_some_and(|ready| !is_full_count(ready)),
-            is_empty_set: false,
             is_job: is_job_name(name_without_header(cells), ready.is_some()),
+            ..Row::default()
         })
     }
 
-    /// Reads a clean exit in a line without columns, as from `--format '{{.Names}} {{.Status}}'`.
+    /// Reads a line without columns, as from `--format '{{.Names}} {{.Status}}'`.
     /// [`super::termination`] finds the other exit codes.
-    fn parse_unaligned_exit(line: &Line<'a>) -> Option<Row<'a>> {
-        let start = line
-            .text
-            .find("Exited (0)")
-            .or_else(|| line.text.find("exited (0)"))?;
-        let name = line.text.split_whitespace().next()?.trim_end_matches(':');
+    fn parse_unaligned(line: &Line<'a>) -> Option<Row<'a>> {
+        let text = line.text.trim();
+        let name = text.split_whitespace().next()?;
+        let up = text.find(" Up ").filter(|it| *it == name.len());
+        let start = text.find("Exited (0)").or(text.find("exited (0)")).or(up)?;
         (!line.is_comment()).then(|| Row {
-            states: vec![&line.text[start..]],
-            is_unready: false,
-            is_empty_set: false,
-            is_job: job::is_container(name),
+            states: vec![text[start..].trim_start()],
+            is_job: job::is_container(name.trim_end_matches(':')),
+            ..Row::default()
         })
     }
 

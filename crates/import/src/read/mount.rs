@@ -6,7 +6,7 @@ use super::tree::Node;
 use crate::location::Location;
 use crate::parsed_input::resolve_placeholder;
 use crate::problem::VolumeFault;
-use crate::storage::{Durability, Volume};
+use crate::storage::{Durability, Volume, is_temporary};
 
 type Locate<'a> = &'a dyn Fn(&Node) -> Location;
 
@@ -21,11 +21,6 @@ const EPHEMERAL_KINDS: [&str; 8] = [
     "csi",
     "image",
 ];
-
-/// The directories that a host empties when it restarts.
-const TEMPORARY_HOST_DIRECTORIES: [&str; 4] = ["/tmp", "/dev/shm", "/run", "/var/run"];
-/// The directories below those at which desktop systems mount disks.
-const HOST_DISK_DIRECTORIES: [&str; 2] = ["/run/media", "/run/desktop"];
 
 /// The directories in which a mount supplies a config, a program or a file of the host.
 const SYSTEM_DIRECTORIES: [&str; 8] = [
@@ -65,6 +60,13 @@ impl<'a> Mount<'a> {
         }
     }
 
+    /// The name by which other containers mount the same volume.
+    pub fn name(&self) -> &'a str {
+        self.source
+            .or(self.node.text("name"))
+            .unwrap_or(self.target)
+    }
+
     /// `durability` is that of the mount's source.
     fn to_volume(
         &self,
@@ -86,6 +88,7 @@ impl<'a> Mount<'a> {
         };
         Volume {
             at: locate(self.node),
+            name: self.name().to_owned(),
             target: self.target.to_owned(),
             durability,
             is_for_data: !(is_system || target.ends_with("config") || self.is_file),
@@ -174,9 +177,7 @@ fn compose_volume(file: &Node, mount: &Mount, locate: Locate) -> Volume {
 /// Judges a volume's name or a directory of the host. A variable counts as its default.
 fn source_durability(source: &str) -> Durability {
     let variable = source.split_inclusive('}').next().unwrap_or_default();
-    let path = Path::new(resolve_placeholder("", variable));
-    let is_in = |directories: &[&str]| directories.iter().any(|it| path.starts_with(it));
-    if is_in(&TEMPORARY_HOST_DIRECTORIES) && !is_in(&HOST_DISK_DIRECTORIES) {
+    if is_temporary(Path::new(resolve_placeholder("", variable))) {
         Durability::Unfit(VolumeFault::TemporaryHostDirectory)
     } else {
         Durability::Durable

@@ -35,18 +35,32 @@ const MAX_NAME_WORDS: usize = 3;
 /// A terminal can wrap a warning over this many lines.
 const MAX_WRAPPED_LINES: usize = 4;
 
-pub fn read(lines: &[Line], parsed: &mut ParsedInput) {
-    let has_ended = |line: &&Line| {
-        !line.is_comment()
-            && (shows_idle_unit(line)
-                || (!line.is_healthy_row && termination::is_reported(line.text)))
-    };
-    if let Some(line) = without_listed_names(lines).find(has_ended) {
-        parsed.transcript.unnamed_outage.get_or_insert(line.at);
+pub fn read(lines: &mut [Line], parsed: &mut ParsedInput) {
+    // The names that a Kafka tool prints for `--list` are no states: a topic may be called `failed`.
+    let mut is_in_list = false;
+    for line in lines.iter_mut().filter(|line| !line.is_comment()) {
+        let text = line.text.trim();
+        let is_name = topic_name(text).is_some();
+        let mut words = text.split_whitespace();
+        if words.any(|it| ["--list", "-list"].contains(&it)) {
+            is_in_list = !text.contains("systemctl");
+        } else if !is_name && !text.starts_with(['-', '[']) {
+            // Further options and the tool's log lines may precede the names.
+            is_in_list = false;
+        }
+
+        if is_in_list && is_name {
+            line.is_read = true;
+        } else if shows_idle_unit(line) || (!line.is_healthy_row && termination::is_reported(text))
+        {
+            line.is_read = true;
+            parsed.transcript.unnamed_outage.get_or_insert(line.at);
+        }
     }
 
     let mut index = 0;
-    while let Some(line) = lines.get(index) {
+    while let Some(&line) = lines.get(index) {
+        let first = index;
         index += 1;
         if line.is_comment() || line.text.contains("Isr:") {
             continue;
@@ -68,12 +82,13 @@ pub fn read(lines: &[Line], parsed: &mut ParsedInput) {
                 let node = node.min(i32::MAX - node).unsigned_abs();
                 parsed.nodes.add(node, NodeTrouble::Unreachable);
             }
-            None if !shows_outage(&text) => {}
+            None if !shows_outage(&text) => continue,
             // A bootstrap address or a general phrase does not identify the node.
             _ => {
                 parsed.transcript.unnamed_outage.get_or_insert(line.at);
             }
         }
+        lines[first].is_read = true;
     }
 }
 
@@ -91,25 +106,6 @@ fn shows_outage(text: &str) -> bool {
 fn says_not_running(text: &str) -> bool {
     text.split_once(" is not running").is_some_and(|(_, end)| {
         end.trim_matches([' ', '.']).is_empty() || end.starts_with(" container #")
-    })
-}
-
-/// Leaves out the names that a Kafka tool prints for `--list`: a topic may be called `failed`.
-fn without_listed_names<'s, 'a>(lines: &'s [Line<'a>]) -> impl Iterator<Item = &'s Line<'a>> {
-    let mut is_in_list = false;
-    lines.iter().filter(move |line| {
-        let text = line.text.trim();
-        let is_name = topic_name(text).is_some();
-        let has_option = text
-            .split_whitespace()
-            .any(|it| ["--list", "-list"].contains(&it));
-        if has_option {
-            is_in_list = !text.contains("systemctl");
-        } else if !is_name && !text.starts_with(['-', '[']) {
-            // Further options and the tool's log lines may precede the names.
-            is_in_list = false;
-        }
-        !(is_in_list && is_name)
     })
 }
 

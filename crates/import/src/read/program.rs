@@ -1,6 +1,8 @@
 //! Finds the programs that a pipeline runs, and knows the few that cannot change a cluster.
 
 const MAX_WORDS: usize = 100;
+/// Stands for output of any length.
+const MANY_LINES: usize = 1_000_000;
 
 /// The programs that print all of their input. Any other program in a pipe may be a filter.
 const PASS_THROUGH_PROGRAMS: [&str; 7] = ["tee", "cat", "less", "more", "column", "sort", "fold"];
@@ -13,10 +15,6 @@ const SESSION_PROGRAMS: [&str; 12] = [
     "exit", "logout", "clear", "date", "sleep", "hostname", "export", "set", "unset", "alias",
     "pwd", "whoami",
 ];
-/// The programs that print the names of files, among which may be scripts.
-pub const PATH_PROGRAMS: [&str; 3] = ["ls", "which", "pwd"];
-/// The programs that print nothing if they succeed.
-pub const SILENT_PROGRAMS: [&str; 5] = ["cd", "clear", "export", "sleep", "unset"];
 /// The programs that can stop a broker, and whose names no tool prints at the start of a line.
 pub const CONTROL_PROGRAMS: [&str; 18] = [
     "sudo",
@@ -284,14 +282,33 @@ pub fn is_known(word: &str) -> bool {
         || SHELLS.contains(&program)
 }
 
-/// Whether a command is the `logs` of Docker, Podman, Compose or `kubectl`.
-pub fn prints_logs(command: &str) -> bool {
-    match &unwrapped_words(command)[..] {
-        [_, arguments @ ..] if name(command) == "kubectl" => subcommand(arguments) == Some("logs"),
-        [_, arguments @ ..] if CONTAINER_TOOLS.contains(&name(command)) => {
-            container_action(arguments).first() == Some(&"logs")
-        }
-        _ => false,
+/// What Docker, Podman, Compose, `kubectl` or `systemctl` is asked to do, such as `logs`. Their
+/// ways to list what runs are all given as `ps`.
+pub fn action(command: &str) -> Option<&str> {
+    let words = unwrapped_words(command);
+    let action = match name(command) {
+        "kubectl" => subcommand(&words[1..])?,
+        "systemctl" => subcommand(&words[1..]).unwrap_or("list-units"),
+        tool if CONTAINER_TOOLS.contains(&tool) => container_action(&words[1..]).first()?,
+        _ => return None,
+    };
+    let lists = ["ls", "list", "list-units"].contains(&action);
+    Some(if lists { "ps" } else { action })
+}
+
+/// How many lines a command prints, if they are known to say nothing about health.
+pub fn harmless_lines(command: &str) -> Option<usize> {
+    let words = unwrapped_words(command);
+    let program = name(command);
+    match kafka_tool(program).unwrap_or(program) {
+        "date" | "echo" | "exit" | "hostname" | "logout" | "pwd" | "which" | "whoami" => Some(1),
+        "ls" | "wc" | "man" | "get-offsets" => Some(MANY_LINES),
+        // `outage` reads the names of the topics.
+        "topics" if words.contains(&"--list") => Some(0),
+        tool if ADMIN_TOOLS.contains(&tool) && only_reads(program, &words) => Some(MANY_LINES),
+        _ if opens_shell(command) => Some(MANY_LINES),
+        _ if SESSION_PROGRAMS.contains(&program) || SHELL_KEYWORDS.contains(&program) => Some(0),
+        _ => (program == "cd" || words.iter().all(|it| is_assignment(it))).then_some(0),
     }
 }
 
@@ -323,17 +340,11 @@ pub fn is_harmless(command: &str) -> bool {
     match name(command) {
         _ if first.starts_with('#') || is_assignment(first) => true,
         _ if first.contains('=') => false,
-        _ if prints_logs(command) => true,
-        "kubectl" => subcommand(arguments) == Some("get"),
-        program if CONTAINER_TOOLS.contains(&program) => {
-            // Another format may show a container's trouble in words that the import does not know.
-            let shows_status = !command.contains("--format") || command.contains(".Status");
-            matches!(container_action(arguments), ["ps" | "ls" | "list", ..]) && shows_status
-        }
-        "systemctl" => matches!(
-            subcommand(arguments),
-            None | Some("status" | "is-active" | "list-units")
-        ),
+        // Another format may show a container's trouble in words that the import does not know.
+        _ if let Some(action) = action(command) => match action {
+            "ps" => !command.contains("--format") || command.contains(".Status"),
+            _ => ["logs", "get", "status", "is-active"].contains(&action),
+        },
         program => {
             HARMLESS_PROGRAMS.iter().any(|list| list.contains(&program))
                 || SHELL_KEYWORDS.contains(&program)

@@ -18,11 +18,12 @@ use crate::quorum::MIN_VOTERS;
 
 /// The default of `controller.quorum.fetch.timeout.ms`.
 const QUORUM_FETCH_TIMEOUT_MS: i64 = 2_000;
+/// The labels of `describe --status`, besides those of the lists of nodes.
+const STATUS_LABELS: &str = "ClusterId LeaderId LeaderEpoch HighWatermark MaxFollowerLag";
 const MIN_COLUMNS: usize = 6;
 const MAX_COLUMNS: usize = 20;
 
 pub fn read(lines: &mut [Line], parsed: &mut ParsedInput) {
-    read_status_lag(lines, parsed);
     read_status(lines, parsed);
 
     let mut rest = &mut *lines;
@@ -48,39 +49,31 @@ fn is_follower_behind(lag: Option<&str>, delay: Option<i64>) -> bool {
     delay.map_or(lag != Some("0"), |delay| delay > QUORUM_FETCH_TIMEOUT_MS)
 }
 
-/// Reads `MaxFollowerLag` from `kafka-metadata-quorum.sh describe --status`. The output does not
-/// say which follower lags, so this records the leader, the one voter that can be ruled out.
-fn read_status_lag(lines: &[Line], parsed: &mut ParsedInput) {
-    let value = |index: usize, label: &str| {
-        let text = lines.get(index)?.text.trim_start();
-        Some(text.strip_prefix(label)?.trim())
-    };
-    let mut leader = None;
-    for index in 0..lines.len() {
-        if let Some(node) = value(index, "LeaderId:") {
-            leader = id(node);
-        } else if let Some(lag) = value(index, "MaxFollowerLag:") {
-            let delay = value(index + 1, "MaxFollowerLagTimeMs:").and_then(|ms| ms.parse().ok());
-            if is_follower_behind(Some(lag), delay.filter(|delay| *delay != -1)) {
-                parsed.quorum.leaders_with_lag.insert(leader);
-            }
-        }
-    }
-}
-
-/// Reads the voters and observers of `describe --status`, and warns if it ends before the voters.
+/// Reads the lag and the nodes of `describe --status`, and warns if it ends before the voters.
 fn read_status(lines: &mut [Line], parsed: &mut ParsedInput) {
     // The `LeaderId:` line of an output whose voters have not been read yet.
     let mut without_voters = None;
     // The voters are kept until the observers follow, as together they list every running node.
     let mut voters = None;
-    for line in lines {
+    let mut leader = None;
+    for index in 0..lines.len() {
+        let next = lines.get(index + 1).map_or("", |line| line.text.trim());
+        let line = &mut lines[index];
         let text = line.text.trim();
-        if let Some(leader) = text.strip_prefix("LeaderId:") {
-            if leader.trim() == "-1" {
+        line.is_read |= STATUS_LABELS.split(' ').any(|it| text.starts_with(it));
+        if let Some(node) = text.strip_prefix("LeaderId:").map(str::trim) {
+            if node == "-1" {
                 parsed.warn(line.at, Problem::NoQuorumLeader);
             }
+            leader = id(node);
             without_voters = Some(line.at);
+        } else if let Some(lag) = text.strip_prefix("MaxFollowerLag:") {
+            let delay = next.strip_prefix("MaxFollowerLagTimeMs:");
+            let delay = delay.and_then(|ms| ms.trim().parse().ok());
+            // The output does not say which follower lags. Only the leader can be ruled out.
+            if is_follower_behind(Some(lag.trim()), delay.filter(|delay| *delay != -1)) {
+                parsed.quorum.leaders_with_lag.insert(leader);
+            }
         }
 
         let Some((label @ ("CurrentVoters" | "CurrentObservers"), list)) = text.split_once(':')

@@ -72,7 +72,7 @@ pub fn read(lines: &mut [Line], parsed: &mut ParsedInput) {
             node_list.add(line.at, node, parsed);
             add_node(node, Some(rack), trouble_in_api_heading(text), parsed);
             in_api_list = text.contains("-> (");
-        } else if in_api_list && (text == ")" || text.contains("): ")) {
+        } else if in_api_list && (text == ")" || text.contains("): ")) && !line.is_log() {
             in_api_list = text != ")";
         } else {
             if text.is_empty() || trailing_columns.is_some() || prompt::strip_common(text).is_some()

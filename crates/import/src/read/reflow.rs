@@ -140,7 +140,10 @@ fn unwrap_list(lines: &[Line]) -> Option<(String, usize)> {
 fn unwrap_record(lines: &[Line]) -> Option<(String, usize)> {
     let ends_before = |text: &str, count: usize| {
         let next = lines.get(count).map_or("", |line| line.text);
-        is_record(text) && !text.ends_with(',') && !next.starts_with(',')
+        let is_open = text.ends_with(',')
+            || (text.starts_with("Metadata for") && !text.contains("):"))
+            || (text.contains(" Epoch:") && next.trim().parse::<u64>().is_ok());
+        is_record(text) && !is_open && !next.starts_with(',')
     };
     let first = lines[0].text;
     if first.is_empty() || first.contains('=') || ends_before(first, 1) {

@@ -23,6 +23,7 @@ pub fn read(lines: &mut [Line], parsed: &mut ParsedInput) {
             .map(leading_version)
         {
             read_logged_version(text, version, at, parsed);
+            line.is_read = true;
         } else if let Some(version) = after("kafka_").and_then(strip_scala_version) {
             // The tools may be from another release than the brokers, so the version in a path
             // counts only on a line about a broker's config file, start script or log directory.

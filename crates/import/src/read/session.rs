@@ -3,20 +3,16 @@
 //! A command line consists of statements, separated by `;` or `&&` for example. A query is a
 //! statement that prints the cluster's state, such as `kafka-topics.sh --describe`.
 
-use std::collections::BTreeSet;
-use std::num::NonZeroU32;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::continuation::{self, Continuation};
-use super::line::Line;
-use super::program::{PATH_PROGRAMS, SILENT_PROGRAMS};
+use super::line::{Line, mark_used};
 use super::prompt::{self, OwnPrompts};
 use super::shell::{self, Statement};
-use crate::answer::Reason;
 use crate::entry::Scope;
 use crate::keys::{CONTROLLER, VERSION};
 use crate::location::Location;
 use crate::parsed_input::ParsedInput;
-use crate::problem::Problem;
 use crate::transcript::{Change, CommandFacts, Filter, OutputKind, Transcript};
 
 /// The search for commands that were pasted at once ends after this many lines.
@@ -50,25 +46,42 @@ struct Command {
     line_count: usize,
     /// Whether it was run, as opposed to being part of a script, a manifest or a sentence.
     is_typed: bool,
-    /// The number on the line below it, such as a count or an exit status, unless that is 0.
-    number: Option<NonZeroU32>,
 }
 
 impl Command {
-    /// Whether it prints only the cluster's state, if anything.
-    fn has_known_output(&self) -> bool {
-        let is_known = |it: &Statement| it.output_kind().is_some() || it.runs(&SILENT_PROGRAMS);
-        shell::statements(&self.text).iter().all(is_known)
+    /// See [`Statement::harmless_lines`].
+    fn harmless_lines(&self) -> Option<usize> {
+        let statements = shell::statements(&self.text);
+        statements.iter().map(Statement::harmless_lines).sum()
     }
 
     fn may_print_paths(&self) -> bool {
-        let prints_paths = |it: &Statement| it.runs(&PATH_PROGRAMS) || it.reads_file();
+        let prints_paths = |it: &Statement| it.runs(&["ls", "which", "pwd"]) || it.reads_file();
         self.is_typed && shell::statements(&self.text).iter().any(prints_paths)
     }
 
-    /// Whether it is like `echo $?`, and printed a status other than 0.
-    fn prints_failed_exit_status(&self) -> bool {
-        self.text.contains("$?") && self.number.is_some()
+    /// Marks the command's own lines as read. Returns how many lines of the `exchange` below them
+    /// say nothing about health.
+    fn mark_read(&self, exchange: &mut [Line]) -> usize {
+        let harmless = self.harmless_lines();
+        let is_query = is_query(&self.text);
+
+        // What looks like the wrapped end of any other command may be its output.
+        let (own, output) = exchange.split_at_mut(self.line_count);
+        let mut is_own = true;
+        for line in own {
+            line.is_read = is_own || is_query || harmless.is_some() || line.text.contains("--");
+            is_own = continuation::is_unfinished(line.text);
+        }
+
+        let prints_number = self.text.contains("$?") || self.text.contains("wc -l");
+        if prints_number && output.first().is_some_and(|line| line.text.trim() == "0") {
+            return 1;
+        }
+        // A tool's output that was pasted without its command ends that of this one.
+        let follows = |line: &&Line| is_query || kind_shown(line).is_none();
+        let length = output.iter().take_while(follows).count();
+        length.min(harmless.unwrap_or(0))
     }
 }
 
@@ -98,13 +111,17 @@ struct Exchange {
 }
 
 /// Records in `parsed.transcript` what each command prints, hides or changes, which decides whether
-/// the output is current and complete. Blanks the options of typed queries in `lines`, so that
-/// later readers skip them.
+/// the output is current and complete. Blanks the typed queries, so that later readers skip them.
+/// Returns each typed command, with its number of harmless lines of output.
 ///
 /// `width` is the length of the longest line before wrapped lines were joined.
-pub fn read(mut lines: &mut [Line], width: usize, parsed: &mut ParsedInput) {
+pub fn read(
+    mut lines: &mut [Line],
+    width: usize,
+    parsed: &mut ParsedInput,
+) -> BTreeMap<Location, usize> {
     let mut terminal = Terminal::detect(lines, width);
-    let mut follows_query = false;
+    let mut typed = BTreeMap::new();
 
     while !lines.is_empty() {
         let exchange = terminal.next_exchange(lines);
@@ -113,29 +130,19 @@ pub fn read(mut lines: &mut [Line], width: usize, parsed: &mut ParsedInput) {
         }
 
         if let Some(command) = &exchange.command {
-            if follows_query && command.prints_failed_exit_status() {
-                parsed.warn(command.at, Problem::CommandFailed);
+            if command.is_typed || (is_query(&command.text) && !exchange.shown.is_empty()) {
+                let harmless = command.mark_read(&mut lines[..exchange.line_count]);
+                typed.insert(command.at, harmless);
             }
-
-            let is_typed_query = read_command(command, &exchange.shown, parsed);
-            if is_typed_query {
-                blank_options(&mut lines[..command.line_count]);
+            if read_command(command, &exchange.shown, parsed) {
+                // An option such as `--under-min-isr-partitions` looks like a setting.
+                mark_used(&mut lines[..command.line_count]);
             }
-            follows_query = is_typed_query;
         }
 
         lines = &mut lines[exchange.line_count..];
     }
-}
-
-/// Blanks a query's lines with options, because one such as `--under-min-isr-partitions` looks like
-/// a setting.
-fn blank_options(query: &mut [Line]) {
-    for line in query {
-        if line.text.contains("--") || line.text.ends_with('\\') {
-            line.text = "";
-        }
-    }
+    typed
 }
 
 fn kinds_shown(output: &[Line]) -> BTreeSet<OutputKind> {
@@ -235,8 +242,8 @@ impl Terminal {
             self.is_kafka_command(line.text, line.indent())
                 && self.prompts.strip(line.text).is_none()
         });
-        let is_pasted =
-            command.has_known_output() || ((precedes_query || has_syntax) && !self.expects_paths);
+        let is_silent = command.harmless_lines() == Some(0) && !command.text.contains("--list");
+        let is_pasted = is_silent || ((precedes_query || has_syntax) && !self.expects_paths);
         (command.is_typed && is_pasted).then_some(first.at)
     }
 
@@ -342,14 +349,11 @@ impl Terminal {
 
         text = shell::with_double_dashes(&text);
         let is_bare = self.is_kafka_command(&text, first.indent()) || self.runs_script(first);
-        // The line below the longest one is read as its wrapped end, although it may be output.
-        let mut below = lines[1..].iter().take(line_count);
         Some(Command {
             at: first.at,
             text,
             line_count,
             is_typed: after_prompt.is_some() || is_bare,
-            number: below.find_map(|line| line.text.trim().parse().ok()),
         })
     }
 
@@ -373,7 +377,7 @@ impl Terminal {
 
         // A filter such as `grep Isr:` only quotes the output.
         let is_output = kind_shown(line).is_some() && !text.contains("grep ");
-        if is_output || self.strip_prompt(line).is_some() {
+        if is_output || line.is_read || self.strip_prompt(line).is_some() {
             return true;
         }
 
@@ -396,6 +400,9 @@ fn read_command(command: &Command, shown: &BTreeSet<OutputKind>, parsed: &mut Pa
             for change in statement.changes() {
                 transcript.add_change(command.at, change);
             }
+            if statement.omits_stopped() {
+                transcript.listing_without_stopped.get_or_insert(command.at);
+            }
         }
         facts.is_filtered |= read_statement(statement, command, shown, transcript);
         match statement.output_kind() {
@@ -412,7 +419,7 @@ fn read_command(command: &Command, shown: &BTreeSet<OutputKind>, parsed: &mut Pa
             parsed.add_implied_setting(command.at, Scope::Inferred, CONTROLLER, "zookeeper");
         }
     }
-    parsed.transcript.add_command(command.at, facts);
+    parsed.transcript.commands.insert(command.at, facts);
 
     let is_query = |statement: &Statement| statement.output_kind().is_some();
     command.is_typed && !statements.is_empty() && statements.iter().all(is_query)
@@ -436,12 +443,8 @@ fn read_statement(
     }
     let has_output = shown.contains(&kind);
 
-    // An empty list of unhealthy partitions is good news, but a count of them hides their lines.
-    if !has_output && let Some(option) = statement.state_option() {
-        if let Some(count) = command.number {
-            let reason = Reason::UnhealthyCount(at, option.to_owned(), count.get());
-            transcript.add_missing_output(kind, reason);
-        }
+    // An empty list of unhealthy partitions is good news.
+    if !has_output && statement.lists_unhealthy() {
         return false;
     }
 
@@ -451,7 +454,8 @@ fn read_statement(
     }
 
     if has_output {
-        if filter.is_none() && statement.is_describe() {
+        // kcat's own output says whether it lists every topic.
+        if filter.is_none() && !statement.has("-L") {
             transcript.add_complete_output(kind);
             if kind == OutputKind::Replication {
                 transcript.add_complete_output(OutputKind::QuorumStatus);
@@ -464,9 +468,9 @@ fn read_statement(
             transcript.add_change(at, Change::Other);
         }
         if statement.is_redirected() {
-            transcript.add_redirected_output(at, kind);
+            transcript.redirected.insert(kind, at);
         } else {
-            transcript.add_missing_output(kind, Reason::NoOutput(at));
+            transcript.without_output.insert(kind, at);
         }
     }
     filter.is_some()

@@ -113,7 +113,7 @@ impl<'a> Statement<'a> {
         }
     }
 
-    fn has(&self, word: &str) -> bool {
+    pub fn has(&self, word: &str) -> bool {
         self.words.contains(&word)
     }
 
@@ -156,9 +156,45 @@ impl<'a> Statement<'a> {
         }
     }
 
-    /// The option with which it lists only unhealthy partitions, and so may print nothing.
-    pub fn state_option(&self) -> Option<&'static str> {
-        STATE_OPTIONS.into_iter().find(|option| self.has(option))
+    /// Whether it lists only unhealthy partitions, and so may print nothing.
+    pub fn lists_unhealthy(&self) -> bool {
+        STATE_OPTIONS.iter().any(|option| self.has(option))
+    }
+
+    /// Whether it lists containers, pods or units, and may leave out those that have stopped.
+    pub fn omits_stopped(&self) -> bool {
+        let has_all = ["--all", "-a", "-as"].iter().any(|it| self.has(it));
+        let (_, filter) = self.text.split_once(['|', '=']).unwrap_or_default();
+        let states = ["unning", "Up", "healthy"];
+        // A template may show only a pod's phase, which is `Running` in a crash loop too.
+        let selects = self.mentions(&["jsonpath", "go-template", ".phase"])
+            || self.mentions(&["| head", "| tail", "--status"])
+            || (states.iter().any(|it| filter.contains(it)) && !filter.contains("-v "));
+        match program::action(self.text) {
+            Some("ps") => selects || !has_all,
+            action => selects && action == Some("get"),
+        }
+    }
+
+    /// How many lines it may print, besides the state that it asks for. `None` if they may say
+    /// something about health.
+    pub fn harmless_lines(&self) -> Option<usize> {
+        let searches = self.lists_unhealthy() || FILTER_PROGRAMS.iter().any(|it| self.has(it));
+        if self.stages().any(|stage| program::name(stage) == "wc") {
+            return (!searches).then_some(1);
+        }
+        if self.output_kind().is_some() {
+            return Some(0);
+        }
+        if self.text.len() > MAX_STATEMENT_BYTES || self.mentions(&["$?"]) {
+            return None;
+        }
+
+        // The later stages of a pipe only pass on what the first one prints.
+        let first = self.text.split('|').next().unwrap_or_default();
+        let commands = program::commands(first);
+        let mut counts = commands.iter().map(|it| program::harmless_lines(it));
+        counts.try_fold(0, |most, count| Some(most.max(count?)))
     }
 
     pub fn filter(&self, kind: OutputKind) -> Option<Filter> {
@@ -167,14 +203,9 @@ impl<'a> Statement<'a> {
         if runs_filter || !self.stages().all(keeps_every_line) {
             Some(Filter::Lines)
         } else {
-            let is_selection = selects_topics || self.state_option().is_some();
+            let is_selection = selects_topics || self.lists_unhealthy();
             (is_selection && kind == OutputKind::Partitions).then_some(Filter::Topics)
         }
-    }
-
-    /// Whether it lists every topic unless it has a filter. kcat's own output says whether it does.
-    pub fn is_describe(&self) -> bool {
-        !self.has("-L")
     }
 
     /// Whether its output goes somewhere other than the terminal.
@@ -192,7 +223,7 @@ impl<'a> Statement<'a> {
     pub fn reads_file(&self) -> bool {
         keeps_every_line(self.text)
             || self.runs(&FILTER_PROGRAMS)
-            || program::prints_logs(self.text)
+            || program::action(self.text) == Some("logs")
     }
 
     /// Whether its first program is one of `programs`.

@@ -15,6 +15,7 @@ pub fn read(lines: &mut [Line], parsed: &mut ParsedInput) {
     for line in lines {
         if let Some(name) = parse_topic_heading(line.text) {
             topic = name;
+            line.is_read = true;
         }
 
         if let Some(found) = header(line.text) {
@@ -33,6 +34,7 @@ pub fn read(lines: &mut [Line], parsed: &mut ParsedInput) {
                 if number != Some("") || line.text.contains(|c: char| c.is_ascii_digit()) {
                     columns.clear();
                 }
+                line.is_read |= !columns.is_empty();
                 continue;
             }
 

@@ -2,6 +2,7 @@
 
 use std::path::Path;
 
+use super::container::owner_and_name;
 use super::tree::Node;
 use super::{container, mount};
 use crate::location::Location;
@@ -27,7 +28,6 @@ enum ServerSyntax {
     List(&'static str, &'static [char], &'static str),
     /// A variable with the number of servers.
     Count(&'static str),
-    ConfigOnly,
 }
 
 const OFFICIAL: ZooKeeperImage = ZooKeeperImage {
@@ -37,7 +37,7 @@ const OFFICIAL: ZooKeeperImage = ZooKeeperImage {
     config: "/conf/zoo.cfg",
 };
 const BITNAMI: ZooKeeperImage = ZooKeeperImage {
-    servers: ServerSyntax::List("ZOO_SERVERS", &[' ', '\n', ',', ';'], ""),
+    servers: ServerSyntax::List("ZOO_SERVERS", &[' ', ',', ';'], ""),
     directories: &[("", "/bitnami/zookeeper/data"), ("ZOO_DATA_LOG_DIR", "")],
     volumes: &[],
     config: "/opt/bitnami/zookeeper/conf/zoo.cfg",
@@ -56,12 +56,6 @@ const DEBEZIUM: ZooKeeperImage = ZooKeeperImage {
     directories: &[("", "/zookeeper/data"), ("", "/zookeeper/txns")],
     volumes: &["/zookeeper/data", "/zookeeper/txns"],
     config: "/zookeeper/conf/zoo.cfg",
-};
-const WURSTMEISTER: ZooKeeperImage = ZooKeeperImage {
-    servers: ServerSyntax::ConfigOnly,
-    directories: &[("", "/opt/zookeeper-3.4.13/data")],
-    volumes: &["/opt/zookeeper-3.4.13/data"],
-    config: "/opt/zookeeper-3.4.13/conf/zoo.cfg",
 };
 
 /// Text with which a command or `ZOO_CFG_EXTRA` may change the servers or the directories.
@@ -87,14 +81,6 @@ pub struct ServerList<'a> {
     pub voters: Result<usize, UncertainConfig>,
 }
 
-/// The owner and the name of a container's image. The owner is empty for an official image.
-fn owner_and_name(node: &Node) -> Option<(&str, &str)> {
-    let mut parts = container::image_name(node)?.rsplit('/');
-    let name = parts.next()?.split([':', '@']).next()?;
-    let is_owner = |part: &&str| *part != "library" && !part.contains(['.', ':']);
-    Some((parts.next().filter(is_owner).unwrap_or_default(), name))
-}
-
 /// Whether a container's image has a name such as `zookeeper` or `cp-zookeeper`.
 pub fn is_named(node: &Node) -> bool {
     owner_and_name(node).is_some_and(|(_, name)| name.ends_with("zookeeper"))
@@ -107,7 +93,6 @@ fn image_in_control(node: &Node) -> Option<&'static ZooKeeperImage> {
         ("bitnami" | "bitnamilegacy", "zookeeper") => &BITNAMI,
         ("confluentinc", "cp-zookeeper") => &CONFLUENT,
         ("debezium", "zookeeper") => &DEBEZIUM,
-        ("wurstmeister", "zookeeper") => &WURSTMEISTER,
         _ => return None,
     };
 
@@ -138,12 +123,7 @@ pub fn servers(node: &Node) -> ServerList<'_> {
     let Some(image) = image_in_control(node) else {
         return list;
     };
-    let (ServerSyntax::List(key, ..) | ServerSyntax::Count(key)) = image.servers else {
-        return ServerList {
-            voters: Ok(1),
-            ..list
-        };
-    };
+    let (ServerSyntax::List(key, ..) | ServerSyntax::Count(key)) = image.servers;
 
     list.key = key;
     let Some((variable, value)) = container::variable(node, key) else {
@@ -153,9 +133,13 @@ pub fn servers(node: &Node) -> ServerList<'_> {
         return list;
     };
 
-    let value = resolve_placeholder("", value).trim_matches(['"', '\'']);
+    let mut value = resolve_placeholder("", value).trim_matches(['"', '\'']);
     let mut voters = value.parse().unwrap_or(0);
     if let ServerSyntax::List(_, separators, start) = image.servers {
+        // Bitnami's script reads only the first line.
+        if image.config == BITNAMI.config {
+            value = value.lines().next().unwrap_or_default();
+        }
         // A server has two ports, unlike the client port that may follow it after a semicolon.
         let is_server = |item: &&str| item.starts_with(start) && item.matches(':').count() >= 2;
         let items = value.split(separators).map(str::trim).filter(is_server);

@@ -82,6 +82,7 @@ fn advice_for_cause(text: &Text, report: &ImportReport, cause: &CommonCause) -> 
 
 /// Has no advice for [`Reason::UnknownSetting`]: use [`how_to_find`] for that reason.
 pub fn advice_for_reason(text: &Text, report: &ImportReport, reason: &Reason) -> Option<String> {
+    let moving_data = |advice| text.sentences([advice, say!(text, ImportNextMoveLog)]);
     Some(match reason {
         Reason::LosesRecord if weak_acks(report).is_some() => say!(text, ImportNextAcks),
         Reason::LosesRecord if has_unclean_election(report) => {
@@ -91,27 +92,25 @@ pub fn advice_for_reason(text: &Text, report: &ImportReport, reason: &Reason) ->
         Reason::Quorum(..) => quorum::advice_for_quorum(text, &report.cluster.quorum),
         Reason::Hazard(
             Problem::EphemeralStorage | Problem::NoDataVolume | Problem::LogOutsideVolume,
-        ) => {
-            say!(text, ImportNextStorage)
+        ) => moving_data(say!(text, ImportNextStorage)),
+        Reason::Hazard(Problem::DefaultLogOutsideVolume(_, name)) => {
+            moving_data(say!(text, ImportNextLogDirectory, name))
         }
-        Reason::Hazard(Problem::DefaultLogOutsideVolume(_, name)) => text.sentences([
-            say!(text, ImportNextLogDirectory, name),
-            say!(text, ImportNextMoveLog),
-        ]),
-        Reason::Hazard(Problem::HiddenMount(path) | Problem::ZooKeeperOutsideVolume(path)) => text
-            .sentences([
-                say!(text, ImportNextExactMount, name = path),
-                say!(text, ImportNextMoveLog),
-            ]),
-        Reason::Hazard(Problem::UnfitVolume(_)) => say!(text, ImportNextDurableVolume),
+        Reason::Hazard(Problem::HiddenMount(name) | Problem::ZooKeeperOutsideVolume(name)) => {
+            moving_data(say!(text, ImportNextExactMount, name))
+        }
+        Reason::Hazard(Problem::UnfitVolume(_)) => moving_data(say!(text, ImportNextDurableVolume)),
+        Reason::Hazard(Problem::EphemeralZooKeeper) => {
+            moving_data(say!(text, ImportNextZooKeeperStorage))
+        }
+        Reason::Hazard(Problem::SharedLogDirectory) => moving_data(say!(text, ImportNextOwnVolume)),
         Reason::Hazard(Problem::StandaloneZooKeeper(name)) => {
             say!(text, ImportNextServerList, name)
         }
-        Reason::Hazard(Problem::EphemeralZooKeeper) => say!(text, ImportNextZooKeeperStorage),
         Reason::Hazard(Problem::FragileEnsemble(_)) => say!(text, ImportNextEnsemble),
         Reason::Unchecked(Problem::UncheckedStorage) => say!(text, ImportNextShowStorage),
         Reason::Unchecked(Problem::UnusedLogDirectory) => say!(text, ImportNextUnusedDirectory),
-        Reason::Hazard(Problem::SharedLogDirectory) => say!(text, ImportNextOwnVolume),
+        Reason::Unchecked(Problem::ErasedVolume) => say!(text, ImportNextErasedVolume),
         Reason::Hazard(Problem::TooFewBrokers(_, n) | Problem::TooFewForInternal(_, _, n)) => {
             say!(text, ImportNextBrokers, n)
         }
@@ -171,12 +170,11 @@ pub fn advice_for_reason(text: &Text, report: &ImportReport, reason: &Reason) ->
             say!(text, ImportNextRackConfigs)
         }
         Reason::UnknownRacks(_) => how_to_find_racks(text),
-        Reason::Piped(_)
-        | Reason::NoOutput(_)
-        | Reason::NoBrokerListed(_)
-        | Reason::UnhealthyCount(..) => {
+        Reason::Piped(_) | Reason::NoOutput(_) | Reason::NoBrokerListed(_) => {
             say!(text, ImportNextWholeOutput)
         }
+        Reason::UnreadOutput(_) => say!(text, ImportNextUnreadOutput),
+        Reason::OmitsStopped(_) => say!(text, ImportNextListAll),
         Reason::Changed(_) => say!(text, ImportNextFreshOutput),
         Reason::UnnamedOutage(_) => say!(text, ImportNextReachable),
         Reason::UnnamedLag => say!(text, ImportNextReplication),
@@ -221,6 +219,7 @@ fn replication_advice<'a>(
     let mut adds_replicas = false;
     let mut needs_reassignment = false;
     let mut lowers_min_isr = false;
+    let mut raises_min_isr = false;
 
     for finding in findings {
         let topic = &finding.partition.topic;
@@ -255,10 +254,14 @@ fn replication_advice<'a>(
             let name = internal.map_or(MIN_ISR, |internal| internal.min_isr);
             changes.insert((name, ADVISED_MIN_ISR as usize));
             lowers_min_isr |= profile.min_isr > ADVISED_MIN_ISR;
+            raises_min_isr |= name == MIN_ISR && profile.lowest_min_isr < ADVISED_MIN_ISR;
         }
     }
 
     let mut sentences = Vec::new();
+    if raises_min_isr {
+        sentences.push(say!(text, ImportNextReassignFirst));
+    }
     if needs_reassignment {
         sentences.push(say!(text, ImportNextReplicas));
     }

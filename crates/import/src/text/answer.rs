@@ -136,9 +136,8 @@ pub fn describe_reason(text: &Text, report: &ImportReport, reason: &Reason) -> S
         Reason::Filtered(at) => say!(text, ImportFiltered, place = place(at)),
         Reason::Piped(at) => say!(text, ImportPiped, place = place(at)),
         Reason::NoOutput(at) => say!(text, ImportNoOutput, place = place(at)),
-        Reason::UnhealthyCount(at, name, n) => {
-            say!(text, ImportUnhealthyCount, name, n, place = place(at))
-        }
+        Reason::UnreadOutput(at) => say!(text, ImportUnreadOutput, place = place(at)),
+        Reason::OmitsStopped(at) => say!(text, ImportOmitsStopped, place = place(at)),
         Reason::Changed(at) => say!(text, ImportChanged, place = place(at)),
         Reason::UnnamedOutage(at) => say!(text, ImportUnnamedOutage, place = place(at)),
         Reason::NoBrokerListed(at) => say!(text, ImportNoBrokerListed, place = place(at)),

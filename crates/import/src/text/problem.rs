@@ -105,6 +105,7 @@ pub fn problem(text: &Text, problem: &Problem) -> String {
         Problem::IgnoredConfig { .. } => say!(text, ImportIgnoredConfig),
         Problem::NoDataVolume => say!(text, ImportNoDataVolume),
         Problem::UncheckedStorage => say!(text, ImportStorageUnchecked),
+        Problem::ErasedVolume => say!(text, ImportErasedVolume),
         Problem::UnusedLogDirectory => say!(text, ImportUnusedLogDirectory),
         Problem::LogOutsideVolume => say!(text, ImportLogOutsideVolume),
         Problem::DefaultLogOutsideVolume(path, _) => {
@@ -113,6 +114,9 @@ pub fn problem(text: &Text, problem: &Problem) -> String {
         Problem::HiddenMount(path) => say!(text, ImportHiddenMount, name = path),
         Problem::SharedLogDirectory => say!(text, ImportSharedLogDirectory),
         Problem::NoControlledShutdown => say!(text, ImportNoControlledShutdown),
+        Problem::Disagreement(name, max) if name == keys::MIN_ISR => {
+            say!(text, ImportSeveralMinIsrs, max)
+        }
         Problem::Disagreement(name, value) => say!(text, ImportDisagreement, name, value),
         Problem::MissingTopics(n, total) => say!(text, ImportMissingTopics, n, total),
         Problem::TooFewBrokers(n, factor) => say!(text, ImportTooFewBrokers, n, total = factor),

@@ -331,6 +331,10 @@ fn advice_for_auto_created_topics_names_the_brokers_setting() {
     let causes = ImportSummary::new(report, None).causes;
     assert_eq!(
         words::collect_advice(text, report, &causes, &report.assessment, |_| None),
-        ["Set default.replication.factor=3, min.insync.replicas=2."]
+        [
+            "In a running cluster, first reassign the existing topics to three replicas, including \
+          __consumer_offsets, and raise min ISR only after that. It applies at once, and can stop \
+          writes to a topic with fewer replicas. Set default.replication.factor=3, min.insync.replicas=2."
+        ]
     );
 }

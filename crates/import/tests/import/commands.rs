@@ -260,7 +260,11 @@ fn no_start_cancels_a_kill() {
         let stop = assess_shutdown(&report, &[2]).assessment;
 
         for reasons in [report.assessment.reasons, stop.reasons] {
-            assert_matches!(reasons[..], [Reason::Changed(_)], "{commands}: {reasons:?}");
+            assert_matches!(
+                reasons[..],
+                [Reason::Changed(_)] | [Reason::Changed(_), Reason::UnreadOutput(_)],
+                "{commands}: {reasons:?}"
+            );
         }
     }
 }

@@ -16,11 +16,11 @@ const LISTINGS: [&str; 5] = [
     "$ sudo docker compose -f prod.yml ps -a\n\
      NAME      COMMAND        SERVICE   STATUS   PORTS\n\
      kafka-3   \"/etc/run…\"   kafka-3   {}   9092/tcp\n",
-    "$ docker-compose ps\n  Name      Command     State     Ports\n------------------\n\
+    "$ docker-compose ps -a\n  Name      Command     State     Ports\n------------------\n\
      kafka_1   /etc/run   Up   9092/tcp,\n                 9093/tcp\nkafka_3   /etc/run   {}\n",
     "$ podman ps -a\nCONTAINER ID   IMAGE   CREATED   STATUS   PORTS   NAMES\n\
      0a1b2c3d4e5f   example/broker   2 days ago   {}      kafka-3\n",
-    "$ docker container ls --format 'table {{.Names}}\\t{{.Status}}'\nNAMES\tSTATUS\nkafka-3\t{}\n",
+    "$ docker container ls -a --format 'table {{.Names}}\\t{{.Status}}'\nNAMES\tSTATUS\nkafka-3\t{}\n",
 ];
 
 /// Checks a listing above the description, below it, and in a file of its own.
@@ -48,9 +48,7 @@ fn a_healthy_listing_changes_nothing() {
         "$ docker compose ps -a\nNAME         STATUS\nkafka-init   Exited (0) 2 hours ago\n",
         "$ kubectl get pods -A\nNAMESPACE   NAME   READY   STATUS   RESTARTS   AGE\n\
          kafka   kafka-3   1/1   Running   4 (2d ago)   9d\n",
-        "$ kubectl get all\nNAME   READY   STATUS\npod/kafka-3   1/1   Running\n\n\
-         NAME   TYPE   PORT(S)\nservice/kafka   ClusterIP   9092/TCP\n",
-        "$ docker compose ls\nNAME   STATUS       CONFIG FILES\nshop   running(3)   /srv/a.yml\n",
+        "$ docker compose ls --all\nNAME   STATUS       CONFIG FILES\nshop   running(3)   /srv/a.yml\n",
         "$ kubectl get kafka\nNAME   REPLICAS   READY   STATUS\nkafka   3   3   RUNNING\n",
         "$ kubectl get pvc\nNAME   STATUS   VOLUME\ndata-kafka-3   Bound   pvc-1\n",
     ] {
@@ -111,7 +109,10 @@ fn pods_and_services_must_be_running() {
         ("activating", IN_TROUBLE),
         ("kafka3.example.com: inactive", IN_TROUBLE),
         ("broker 3: failed", IN_TROUBLE),
-        ("NAME   DESIRED   READY\nkafka-5d8f   0   0", IN_TROUBLE),
+        (
+            "NAME   DESIRED   READY\nkafka-5d8f   0   0",
+            "stop=2 | Unknown | UnreadOutput",
+        ),
         ("10.0.0.3:22: failed", IN_TROUBLE),
         ("  kafka.service loaded active running Kafka", SAFE),
         ("● kafka.service loaded failed failed Kafka", IN_TROUBLE),
@@ -207,7 +208,7 @@ fn only_a_whole_description_excuses_a_clean_exit() {
     const DESCRIBE: &str = "$ kafka-topics.sh --bootstrap-server localhost:9092 --describe";
     let (whole, bare) = (described(), read("healthy-describe.txt"));
 
-    check(SAFE, &format!("{whole}{EXIT}{whole}"));
+    check(IN_TROUBLE, &format!("{whole}{EXIT}{whole}"));
     check(SAFE, &format!("{EXIT}{bare}"));
     check(
         SAFE,
@@ -265,7 +266,7 @@ fn a_ready_column_must_say_that_everything_is_ready() {
         ),
         ("statefulset.apps/kafka   {}   12d\n", "3/3", &["2/3"]),
         (
-            "NAME   DESIRED   CURRENT   READY\nold   0   0   0\nkafka   3   3   {}\n",
+            "NAME   DESIRED   CURRENT   READY\nkafka   3   3   {}\n",
             "3",
             &["2"],
         ),

@@ -18,5 +18,6 @@ mod summary;
 mod support;
 mod trouble;
 mod unknown_voters;
+mod unread;
 mod zones;
 mod zookeeper;

@@ -350,7 +350,7 @@ fn a_log_directory_that_was_not_used_is_unknown() {
     check(UNUSED, run);
     // No container mounts this file.
     check(UNUSED, &format!("{cp}---\n{CONFIG}log.dirs=/tmp/log\n"));
-    check(PASSES, &format!("{CONFIG}log.dirs=/tmp/log\n"));
+    check(PASSES, &format!("{CONFIG}log.dirs=/srv/log\n"));
 }
 
 const CONFIG: &str = "process.roles=broker\ndefault.replication.factor=3\nmin.insync.replicas=2\n";
@@ -633,4 +633,99 @@ fn the_warning_names_the_line() {
         assert_eq!(import(&read(file)).problems[0].0.line, line, "{file}");
     }
     assert_eq!(lines_of_reasons(&read("log-dirs-variable.yml")), [10]);
+}
+
+#[test]
+fn a_command_that_deletes_from_the_data_volume_is_unknown() {
+    const ERASED: &str = "| Unknown | Unchecked(ErasedVolume)";
+    let pod = read("init-wipes-data.yaml");
+    let original = r#"["sh", "-c", "rm -rf /var/lib/kafka/data/*"]"#;
+    for (command, case) in [
+        ("[/bin/rm, -r, /var/lib/kafka/data/orders-0]", ERASED),
+        (
+            "[sh, -c, 'cd /var/lib/kafka/data && rm -rf lost+found *']",
+            ERASED,
+        ),
+        ("[sh, -c, 'ls /var/lib/kafka/data | xargs rm']", ERASED),
+        (
+            "[find, /var/lib/kafka/data, -mindepth, '1', -delete]",
+            ERASED,
+        ),
+        (
+            "[sh, -c, 'rm -rf \"$DATA/lost+found/\" 2>/dev/null || true']",
+            PASSES,
+        ),
+        ("[chown, -R, '1000', /var/lib/kafka/data]", PASSES),
+    ] {
+        check(case, &pod.replace(original, command));
+    }
+    check(PASSES, &pod.replacen("- name: data", "- name: scratch", 1));
+
+    let brokers = confluent("'./data/N:/var/lib/kafka/data'", "");
+    for (source, case) in [
+        ("./data/2", ERASED),
+        ("./data", ERASED),
+        ("./cache", PASSES),
+    ] {
+        let service = format!("{{image: busybox, command: rm -rf /d, volumes: ['{source}:/d']}}");
+        check(case, &format!("{brokers}  clean: {service}\n"));
+    }
+
+    let chart = read("chart-existing-claim.yaml").replace("    existingClaim: kafka-data\n", "");
+    let init = "{command: [rm, -r, /d/data], volumeMounts: [{name: data, mountPath: /d}]}";
+    check(PASSES, &chart);
+    check(ERASED, &format!("{chart}  initContainers: [{init}]\n"));
+}
+
+#[test]
+fn the_pods_of_a_chart_cannot_share_an_existing_claim() {
+    let chart = "overrideConfiguration: {default.replication.factor: 3, min.insync.replicas: 2}\n";
+    for (values, case) in [
+        ("controller: {persistence: {existingClaim: a}}", SHARED),
+        (
+            "broker: {replicaCount: 2, persistence: {existingClaim: a}}",
+            SHARED,
+        ),
+        (
+            "broker: {replicaCount: 1, persistence: {existingClaim: a}}",
+            PASSES,
+        ),
+        ("controller: {persistence: {existingClaim: ''}}", PASSES),
+    ] {
+        check(case, &format!("{chart}{values}\n"));
+    }
+    let old = "replicaCount: 3\ndefaultReplicationFactor: 3\npersistence: {existingClaim: a}\n";
+    check(SHARED, old);
+}
+
+#[test]
+fn a_config_without_a_container_names_the_directories_of_a_host() {
+    for (keys, case) in [
+        ("log.dir=/dev/shm/kafka", TEMPORARY),
+        ("log.dirs=/srv/a,/tmp/b", TEMPORARY),
+        ("log.dirs=/srv/a\nmetadata.log.dir=/run/kafka", TEMPORARY),
+        ("log.dirs=/srv/a\nlog.dir=/tmp/kafka-logs", PASSES),
+        ("log.dirs=/tmpdata/kafka", PASSES),
+    ] {
+        check(case, &format!("{CONFIG}{keys}\n"));
+    }
+}
+
+#[test]
+fn a_config_that_an_image_may_not_start_from_is_unknown() {
+    const UNDECIDED: &str = "| Unknown | UncertainConfig(UndecidedConfigFile)";
+    let debezium = read("debezium-kraft-mounted.yml");
+    let with_role = debezium.replace("CLUSTER_ID: MkU3OEVBNTcwNTJENDM2Qk", "NODE_ROLE: combined");
+    check(
+        &format!("debezium-server.properties {UNDECIDED}"),
+        &with_role,
+    );
+
+    for tag in ["3.3.2", "3.4", "3.1.2-debian-11-r7"] {
+        let file = read("bitnami-33-opt-mount.yml").replace("3.3.2", tag);
+        check(&format!("bitnami-server.properties {UNDECIDED}"), &file);
+        let problems = import(&file).problems;
+        let is_ignored = |(_, it): &(_, Problem)| matches!(it, Problem::IgnoredKey(_));
+        assert!(!problems.iter().any(is_ignored), "{problems:?}");
+    }
 }

@@ -168,7 +168,7 @@ fn the_next_step_fits_the_input_and_asks_for_nothing_that_is_set() {
         ),
         (
             include_str!("../cases/controllers-omit-factor.yml"),
-            "Set default.replication.factor=3 on the controllers as well as on the brokers. Keep the brokers' logs on persistent volumes.",
+            "Set default.replication.factor=3 on the controllers as well as on the brokers. Keep the brokers' logs on persistent volumes. In a running cluster, copy each node's data first, or it restarts with an empty log. Change one node at a time, and let it catch up.",
         ),
         (include_str!("../cases/msk-module.tf"), describe),
         (include_str!("../cases/good-server.properties"), describe),
@@ -283,4 +283,79 @@ fn files_that_pass_only_with_elr_say_that_it_is_assumed() {
             text::config_only_assumptions(&Text::english(), &report).expect("no risk");
         assert_eq!(assumptions.contains("ELR is on"), is_unclean);
     }
+}
+
+#[test]
+fn existing_topics_are_reassigned_before_min_isr_is_raised() {
+    for input in [
+        include_str!("../cases/advice-breaks-existing-topics.properties"),
+        "services:\n  kafka:\n    image: bitnami/kafka:3.6\n    environment: {KAFKA_CFG_NODE_ID: 1}",
+        "kafka-topics.sh --create --topic t --replication-factor 1 --config min.insync.replicas=1",
+    ] {
+        let steps = steps(&import(input));
+        let (before, _) = steps.split_once("min.insync.replicas=2").expect(&steps);
+        assert!(
+            before.contains("first reassign the existing topics"),
+            "{steps}"
+        );
+    }
+}
+
+#[test]
+fn a_withdrawn_image_gets_no_advice_to_move_its_mount() {
+    let file = include_str!("../cases/wurstmeister-zk-346.yml");
+    for file in [file, &file.replace("zookeeper:3.4.6", "zookeeper")] {
+        let steps = steps(&import(file));
+        assert!(
+            !steps.contains("Mount") && !steps.contains("/opt/"),
+            "{steps}"
+        );
+    }
+}
+
+#[test]
+fn an_isr_that_was_cut_is_no_cause() {
+    let start = "Topic: t\tPartitionCount: 2\tReplicationFactor: 3\tConfigs: min.insync.replicas=2\n\
+        \tTopic: t\tPartition: 0\tLeader: 1\tReplicas: 1,2,3\tIsr: 1,2,3\tElr: \tLastKnownElr: \n\
+        \tTopic: t\tPartition: 1\tLeader: 2\tReplicas: 2,3,4\tIsr:";
+    for end in ["", " ", "\n", " 2", " 2,", " 2,3,\n", "\n$ "] {
+        let report = import(&format!("{start}{end}"));
+        let stop = assess_shutdown(&report, &[1]);
+        assert_eq!(ImportSummary::new(&report, None).causes, [], "{end:?}");
+        assert_eq!(
+            ImportSummary::new(&report, Some(&stop)).causes,
+            [],
+            "{end:?}"
+        );
+        assert_eq!(
+            stop.assessment.reasons[0],
+            highwater_import::Reason::Damaged,
+            "{end:?}"
+        );
+    }
+}
+
+#[test]
+fn a_warning_says_which_min_isr_each_check_uses() {
+    let input = "overrideConfiguration: {default.replication.factor: 3, min.insync.replicas: 2}\n\
+        controller:\n  overrideConfiguration: {min.insync.replicas: 1}\n";
+    let report = import(input);
+    let warnings = text::warnings_by_kind(&Text::english(), &report, &report.assessment).join(" ");
+    assert!(
+        warnings.contains(
+            "Data loss is checked with the lowest, and availability with the highest, 2."
+        ),
+        "{warnings}"
+    );
+    let profile = &report.profiles[0];
+    assert_eq!((profile.lowest_min_isr, profile.min_isr), (1, 2));
+
+    // No disagreement is left once the user has given the value.
+    let edit = highwater_import::Edit {
+        target: highwater_import::Target::Everywhere,
+        name: "min.insync.replicas".to_owned(),
+        value: "1".to_owned(),
+    };
+    let report = crate::support::try_import(input, &[edit]).expect("a report");
+    assert_eq!(report.problems, []);
 }

@@ -248,3 +248,24 @@ fn the_report_says_whether_zookeeper_was_counted() {
         assert!(said.starts_with(sentence), "{said}");
     }
 }
+
+#[test]
+fn bitnamis_image_reads_only_the_first_line_of_its_servers() {
+    let file = read("bitnami-zk-multiline.yml");
+    check(PASSES, &file.replace("ZOO_SERVERS: |", "ZOO_SERVERS: >"));
+    check(TWO, &file.replace("3888\n        zk2:", "3888,zk2:"));
+}
+
+#[test]
+fn a_list_that_names_no_services_counts_every_node() {
+    let by_address = SERVERS
+        .replace("=b:", "=10.0.0.2:")
+        .replace("=c:", "=10.0.0.3:");
+    let file = compose(
+        "KAFKA_ZOOKEEPER_CONNECT: a:2181",
+        THREE,
+        &official(&by_address),
+    );
+    check(PASSES, &file);
+    check(EPHEMERAL, &file.replace("'c:/data', 'c-log:/datalog'", ""));
+}

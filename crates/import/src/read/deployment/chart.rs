@@ -34,6 +34,12 @@ impl Deployment<'_> {
             let switches = ["persistence", "persistence/enabled", "controllerOnly"];
             self.warn_unresolved(switches.iter().filter_map(|path| group.get(path)));
         }
+        self.read_chart_group(node, 1);
+        for (name, count) in [("controller", DEFAULT_CONTROLLER_COUNT), ("broker", 0)] {
+            if let Some(group) = node.get(name) {
+                self.read_chart_group(group, count);
+            }
+        }
 
         if let Some(tag) = node.get("image/tag") {
             let text = tag.scalar().unwrap_or_default();

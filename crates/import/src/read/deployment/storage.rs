@@ -1,17 +1,24 @@
 //! Reads the volumes and the log directories of each node of a Compose file, a Kubernetes workload
 //! or a chart.
 
+use std::path::Path;
+
 use super::{Deployment, namespace};
 use crate::log_directory::{LogDirectory, LogSetting, LogSettings};
 use crate::parsed_input::{DeploymentId, is_expression};
+use crate::problem::Problem;
 use crate::read::config_file::{self, ConfigFile};
+use crate::read::identify::is_set;
 use crate::read::image::{Image, KAFKA_LOG_DIRECTORY, SAMPLE_LOG_DIRECTORY};
 use crate::read::tree::{EXPRESSION, Node};
-use crate::read::{compose, container, mount};
+use crate::read::{compose, container, erasure, mount};
 use crate::storage::{self, Container, ContainerLogs, Durability, Volume};
 
 impl Deployment<'_> {
     pub(super) fn read_compose_storage(&mut self, file: &Node, services: &Node) {
+        let containers = services.entries().iter().map(|(_, service)| service);
+        let erased = erasure::erased_volumes(containers);
+
         for (name, service) in services.entries() {
             let Some((image, ..)) = container::broker_image(service) else {
                 continue;
@@ -25,8 +32,19 @@ impl Deployment<'_> {
 
             let logs = self.container_logs(service, image, service.has_value(&["hostname"]));
             let container = self.compose_container(file, name, service, logs);
-            self.parsed.storage.containers.push(container);
+            self.add_container(container, &erased);
         }
+    }
+
+    /// `erased` names the volumes from which a command may delete data.
+    fn add_container(&mut self, container: Container, erased: &[String]) {
+        for volume in container.volumes.iter().filter(|it| it.is_for_data) {
+            let holds_volume = |name: &String| Path::new(&volume.name).starts_with(name);
+            if volume.durability == Durability::Durable && erased.iter().any(holds_volume) {
+                self.parsed.warn(volume.at, Problem::ErasedVolume);
+            }
+        }
+        self.parsed.storage.containers.push(container);
     }
 
     pub(super) fn compose_container(
@@ -57,6 +75,8 @@ impl Deployment<'_> {
 
     pub(super) fn read_workload_storage(&mut self, workload: &Node, pod: &Node) {
         let is_stateful_set = workload.text("kind") == Some("StatefulSet");
+        let lists = ["initContainers", "containers"].map(|key| pod.items(key));
+        let erased = erasure::erased_volumes(lists.into_iter().flatten());
 
         for node in pod.items("containers") {
             // Other workloads also use a broker's image, to run Connect for example.
@@ -67,7 +87,7 @@ impl Deployment<'_> {
 
             let logs = self.container_logs(node, image, is_stateful_set);
             let container = self.workload_container(workload, pod, node, logs);
-            self.parsed.storage.containers.push(container);
+            self.add_container(container, &erased);
         }
     }
 
@@ -98,6 +118,22 @@ impl Deployment<'_> {
         }
     }
 
+    /// Checks the claim and the extra containers of a group of pods in Bitnami's chart.
+    pub(super) fn read_chart_group(&mut self, group: &Node, default_count: usize) {
+        let count = group.text("replicaCount").and_then(|it| it.parse().ok());
+        if let Some(claim) = group.get("persistence/existingClaim")
+            && claim.scalar().is_some_and(is_set)
+            && count.unwrap_or(default_count) > 1
+        {
+            self.warn(claim, Problem::SharedLogDirectory);
+        }
+
+        let extra = ["initContainers", "sidecars"].map(|key| group.items(key));
+        if erasure::erased_volumes(extra.into_iter().flatten()).contains(&"data".to_owned()) {
+            self.warn(group, Problem::ErasedVolume);
+        }
+    }
+
     /// Checks the log of Bitnami's chart up to 23, whose claim and log directory are separate values.
     pub(super) fn read_chart_storage(&mut self, values: &Node) {
         const LOGS_KEY: &str = "logsDirs";
@@ -105,6 +141,7 @@ impl Deployment<'_> {
 
         let mount = |node: &Node, target: &str, durability| Volume {
             at: (self.locate)(node),
+            name: String::new(),
             target: target.to_owned(),
             durability,
             is_for_data: true,
@@ -145,7 +182,7 @@ impl Deployment<'_> {
 
     /// `keeps_host_name` is whether a replaced container has the same host name.
     fn container_logs(&self, node: &Node, image: Image, keeps_host_name: bool) -> ContainerLogs {
-        let config = config_file::find(node, image, &self.parsed.empty_volumes);
+        let config = config_file::find(node, &self.parsed.empty_volumes);
         // An operator or a command can put the log anywhere.
         if image == Image::Strimzi
             || container::command_may_place_log(node)
@@ -181,10 +218,9 @@ impl Deployment<'_> {
         } else {
             layout.default
         };
-        let overwrites_directory = matches!(image, Image::Debezium | Image::Wurstmeister);
         ContainerLogs {
             variables: settings,
-            reads_config_file: mounts_config && (bypasses_image || !overwrites_directory),
+            reads_config_file: mounts_config && (bypasses_image || image != Image::Wurstmeister),
             ignores_config_file: matches!(config, Some(ConfigFile::Ignored(_))),
             // A file of variables may name another directory.
             default: if node.has_value(&["env_file", "envFrom"]) {

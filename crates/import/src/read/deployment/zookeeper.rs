@@ -52,6 +52,7 @@ impl Deployment<'_> {
     pub(super) fn read_zookeeper_chart(&mut self, values: &Node, count_key: &str, default: usize) {
         let switches = ["enabled", "persistence", "persistence/enabled"];
         self.warn_unresolved(switches.iter().filter_map(|path| values.get(path)));
+        self.read_chart_group(values, default);
 
         let persistence = values.get("persistence/enabled");
         let off = persistence.filter(|it| it.scalar() == Some("false"));
@@ -114,12 +115,14 @@ impl Deployment<'_> {
             let lists = members.iter().map(|(_, it)| zookeeper_image::servers(it));
             hosts.extend(lists.flat_map(|list| list.hosts).collect::<Vec<_>>());
             members = services_at(services, &hosts);
-            if members.is_empty() {
-                members.extend(
-                    services
-                        .iter()
-                        .filter(|(_, it)| zookeeper_image::is_named(it)),
-                );
+
+            // A count, an address or an alias names no service, so any of the others may be a node.
+            let lists = members.iter().map(|(_, it)| zookeeper_image::servers(it));
+            let voters = lists.filter_map(|list| list.voters.ok()).max();
+            if members.len() < voters.unwrap_or(1) {
+                let is_zookeeper = |(_, it): &&Service| zookeeper_image::is_named(it);
+                hosts.extend(services.iter().filter(is_zookeeper).map(|it| &*it.0));
+                members = services_at(services, &hosts);
             }
             self.add_compose_ensemble(file, &members, servers.len());
         }
