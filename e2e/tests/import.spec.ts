@@ -238,6 +238,61 @@ test("a second large paste replaces the first, which can be restored", async ({ 
   await expect(answer(page)).toContainText("900 of 900 partitions", ANALYSIS);
 });
 
+test("a small edit keeps the corrections, and replacing the whole text says that they ended", async ({ page }) => {
+  await open(page, "import/en/");
+  const text = `${description("orders", "1,2,3")}# checked today`;
+  const acks = page.getByRole("textbox", { name: "acks" });
+  const notice = page.getByRole("status").filter({ hasText: "no longer apply" });
+  await box(page).fill(text);
+  await expect(answer(page)).toContainText("stays available", ANALYSIS);
+  await acks.fill("1");
+  await acks.press("Enter");
+  await expect(answer(page)).toContainText("acks=1 can lose", ANALYSIS);
+
+  await box(page).press("Control+End");
+  await box(page).press("Shift+ArrowLeft");
+  await box(page).press("Backspace");
+  await box(page).press("Shift+Home");
+  await page.keyboard.insertText(description("refunds", "1,2,3"));
+  await expect(box(page)).toHaveValue(description("orders", "1,2,3") + description("refunds", "1,2,3"));
+  await expect(page.getByRole("region", { name: "Findings" })).toHaveAttribute("aria-busy", "false", ANALYSIS);
+  await expect(acks).toHaveValue("1");
+  await expect(answer(page)).toContainText("acks=1 can lose");
+  await expect(notice).toHaveCount(0);
+
+  await box(page).press("Control+a");
+  await page.keyboard.insertText(text);
+  await expect(answer(page)).toContainText("stays available", ANALYSIS);
+  await expect(notice).toBeInViewport();
+  await page.getByRole("button", { name: "Restore my input" }).click();
+  await expect(answer(page)).toContainText("acks=1 can lose", ANALYSIS);
+  await expect(notice).toHaveCount(0);
+});
+
+test("replacing the whole text replaces a large paste too, and adding to it does not", async ({ page }) => {
+  await open(page, "import/en/");
+  const large = Array.from({ length: 900 }, (_, n) => description(`old${n}`, "1,2")).join("");
+  const attachment = page.getByRole("button", { name: "Remove Pasted text" });
+  const replaceAll = async () => {
+    await box(page).press("Control+a");
+    await page.keyboard.insertText(description("orders", "1,2,3"));
+    await expect(answer(page)).toContainText("stays available", ANALYSIS);
+    await expect(attachment).toHaveCount(0);
+    await expect(page.getByText("The earlier large paste was removed.")).toBeInViewport();
+  };
+  await box(page).focus();
+  await paste(page, large);
+  await expect(answer(page)).toContainText("900 of 900 partitions", ANALYSIS);
+  await replaceAll();
+
+  await page.getByRole("button", { name: "Restore my input" }).click();
+  await box(page).click();
+  await page.keyboard.insertText("CurrentVoters: [7,8,9]\n");
+  await expect(answer(page)).toContainText("900 of 900 partitions", ANALYSIS);
+  await expect(attachment).toHaveCount(1);
+  await replaceAll();
+});
+
 test("the question for the voters has answers for separate controllers and ZooKeeper @phone", async ({ page }) => {
   await open(page, "import/en/");
   await box(page).fill(description("orders", "1,2", 1));

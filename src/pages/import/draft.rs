@@ -3,9 +3,9 @@
 //! Three rules decide what an action does to it:
 //!
 //! - A paste or a file is added to the user's own input, but replaces an example.
-//! - An example, "Clear" or a second large paste replaces the user's input, and keeps it as the
-//!   one backup.
-//! - Corrected settings belong to the text that they correct, and end when that is removed.
+//! - An example, "Clear", a second large paste or new text in place of the whole text replaces the
+//!   user's input, and keeps it as the one backup.
+//! - Corrected settings end only when the text is replaced, and a notice then says so.
 //!
 //! For example, a user pastes a topic, and then opens two examples. The backup still has the topic,
 //! because the first example was not the user's input.
@@ -28,8 +28,12 @@ pub struct Draft {
     pub attachments: RwSignal<Vec<Source>>,
     pub edits: RwSignal<Vec<Edit>>,
     pub error: RwSignal<Option<String>>,
+    /// Says what was removed along with the text.
+    pub notice: RwSignal<Option<String>>,
     /// The user's own input, while an example, "Clear" or a large paste has replaced it.
     pub backup: RwSignal<Option<Backup>>,
+    /// Whether the user has asked to select all, which an empty box cannot show.
+    pub is_all_selected: StoredValue<bool>,
     /// The name of the attachment that holds a large paste, in the language of that time.
     paste_name: StoredValue<Option<String>>,
     /// False for an untouched example or a cleared box, which can be replaced without a backup.
@@ -55,7 +59,9 @@ impl Draft {
             attachments: RwSignal::default(),
             edits: RwSignal::default(),
             error: RwSignal::default(),
+            notice: RwSignal::default(),
             backup: RwSignal::default(),
+            is_all_selected: StoredValue::new(false),
             paste_name: StoredValue::new(None),
             is_user_input: StoredValue::new(false),
             scroll_requested: StoredValue::new(false),
@@ -106,34 +112,50 @@ impl Draft {
     pub fn type_text(self, content: String) {
         self.is_user_input.set_value(true);
         self.error.set(None);
-        if content.trim().is_empty() && !self.content.read_untracked().trim().is_empty() {
-            self.end_edits();
+        // The box can also be emptied one character at a time.
+        let was_only_text = !self.content.read_untracked().trim().is_empty()
+            && self.attachments.read_untracked().is_empty();
+        if content.trim().is_empty() && was_only_text {
+            self.discard_text();
         }
         self.content.set(content);
     }
 
-    /// Drops the corrected settings, because the text that they corrected is being replaced.
-    pub fn end_edits(self) {
-        if !self.edits.read_untracked().is_empty() {
-            self.edits.set(Vec::new());
+    /// Call this before the whole text of the box is replaced. The corrections and a large paste,
+    /// which cannot be selected, belong to that text.
+    pub fn discard_text(self) {
+        let paste = self.large_paste();
+        let has_edits = !self.edits.read_untracked().is_empty();
+        if paste.is_none() && !has_edits {
+            return;
         }
+
+        self.backup.set(Some(self.snapshot()));
+        self.edits.set(Vec::new());
+        if let Some(index) = paste {
+            self.attachments.write().remove(index);
+        }
+
+        let removed = [
+            paste.map(|_| say!(self.text, ImportPasteReplaced)),
+            has_edits.then(|| say!(self.text, ImportEditsEnded)),
+        ];
+        self.notice
+            .set(Some(self.text.sentences(removed.into_iter().flatten())));
     }
 
-    /// Adds pasted text. A large paste replaces the one before it, which cannot be selected.
+    /// The index of the attachment that holds a large paste.
+    fn large_paste(self) -> Option<usize> {
+        let name = self.paste_name.get_value()?;
+        let attachments = self.attachments.read_untracked();
+        attachments.iter().position(|source| source.name == name)
+    }
+
+    /// Adds pasted text. A large paste replaces the one before it.
     pub fn paste(self, added: &str) {
         let name = say!(self.text, ImportPasted);
-        if added.len() > MAX_BOX_BYTES {
-            let earlier = self.paste_name.get_value();
-            let is_earlier = |source: &Source| earlier.as_ref() == Some(&source.name);
-            let index = self
-                .attachments
-                .read_untracked()
-                .iter()
-                .position(is_earlier);
-            if let Some(index) = index {
-                self.backup.set(Some(self.snapshot()));
-                self.remove_attachment(index);
-            }
+        if added.len() > MAX_BOX_BYTES && self.large_paste().is_some() {
+            self.discard_text();
         }
 
         self.add(name.clone(), added);
@@ -185,8 +207,11 @@ impl Draft {
 
     pub fn remove_attachment(self, index: usize) {
         self.error.set(None);
-        self.attachments.write().remove(index);
-        self.end_edits();
+        if untrack(|| self.sources()).len() == 1 {
+            self.replace("");
+        } else {
+            self.attachments.write().remove(index);
+        }
     }
 
     /// Replaces everything with an example, or with nothing.
@@ -194,6 +219,9 @@ impl Draft {
         if self.is_user_input.get_value() {
             self.backup.set(Some(self.snapshot()));
         }
+        let has_edits = !self.edits.read_untracked().is_empty();
+        self.notice
+            .set(has_edits.then(|| say!(self.text, ImportEditsEnded)));
         self.load(Backup {
             content: content.to_owned(),
             attachments: Vec::new(),
@@ -205,6 +233,7 @@ impl Draft {
 
     pub fn restore_backup(self) {
         if let Some(backup) = self.backup.write().take() {
+            self.notice.set(None);
             self.load(backup);
         }
     }
@@ -219,7 +248,7 @@ impl Draft {
     }
 
     fn drop_example(self) {
-        if !self.is_user_input.get_value() {
+        if !self.is_user_input.get_value() && !self.content.read_untracked().is_empty() {
             self.replace("");
         }
     }
@@ -232,7 +261,9 @@ impl Draft {
             paste_name,
         } = backup;
         self.scroll_requested.set_value(!content.is_empty());
-        self.type_text(content);
+        self.is_user_input.set_value(true);
+        self.error.set(None);
+        self.content.set(content);
         self.attachments.set(attachments);
         self.edits.set(edits);
         self.paste_name.set_value(paste_name);

@@ -16,6 +16,14 @@ pub fn InputPanel(draft: Draft) -> impl IntoView {
     let text = use_text();
     accept_paste_and_drop(draft);
 
+    // Beside a large paste, the box may be empty. Then only the keys show that all was selected.
+    let select_all = move |event: ev::KeyboardEvent| {
+        let is_shortcut = event.ctrl_key() || event.meta_key();
+        if is_shortcut && event.key().eq_ignore_ascii_case("a") {
+            draft.is_all_selected.set_value(true);
+        }
+    };
+
     let examples = [
         (say!(text, ImportExampleDegraded), samples::LAGGING_BROKER),
         (say!(text, ImportExampleSpring), samples::SPRING_AND_STRIMZI),
@@ -45,12 +53,17 @@ pub fn InputPanel(draft: Draft) -> impl IntoView {
                 // Text typed into the static page would be lost when the app replaces it.
                 disabled=cfg!(not(target_arch = "wasm32"))
                 prop:value=move || draft.content.get()
-                on:beforeinput=move |event| end_edits_if_selected(draft, &event_target(&event))
+                on:keydown=select_all
+                on:pointerdown=move |_| draft.is_all_selected.set_value(false)
+                on:beforeinput=move |event| discard_if_all_selected(draft, &event_target(&event))
                 on:input=move |event| draft.type_text(event_target_value(&event))
             ></textarea>
             {move || draft.error.get().map(|error| view! {
                 <p class="tool-error" role="alert">{error}</p>
             })}
+            <div role="status">
+                {move || draft.notice.get().map(|notice| view! { <p class="well">{notice}</p> })}
+            </div>
             <Attachments draft />
             <div class="import-buttons">
                 <FilePicker draft />
@@ -123,9 +136,18 @@ fn Attachments(draft: Draft) -> impl IntoView {
 }
 
 /// Call this before text is entered in the box, where it replaces the selection.
-fn end_edits_if_selected(draft: Draft, field: &web_sys::HtmlTextAreaElement) {
-    if field.selection_start().ok() != field.selection_end().ok() {
-        draft.end_edits();
+fn discard_if_all_selected(draft: Draft, field: &web_sys::HtmlTextAreaElement) {
+    let was_requested = std::mem::take(&mut *draft.is_all_selected.write_value());
+    let content: Vec<u16> = field.value().encode_utf16().collect();
+    let (Ok(Some(start)), Ok(Some(end))) = (field.selection_start(), field.selection_end()) else {
+        return;
+    };
+
+    // A selection with the mouse may miss a blank line at either end.
+    let is_blank = |part: &[u16]| String::from_utf16_lossy(part).trim().is_empty();
+    let leaves_nothing = is_blank(&content[..start as usize]) && is_blank(&content[end as usize..]);
+    if leaves_nothing && (was_requested || !is_blank(&content)) {
+        draft.discard_text();
     }
 }
 
@@ -163,13 +185,17 @@ fn receive(draft: Draft, event: &web_sys::Event, data: Option<web_sys::DataTrans
         // A paste replaces the selection.
         if target == "TEXTAREA" {
             let field = event_target::<web_sys::HtmlTextAreaElement>(event);
-            end_edits_if_selected(draft, &field);
+            discard_if_all_selected(draft, &field);
             if field.set_range_text("").is_ok() {
                 draft.content.set(field.value());
             }
         }
         draft.paste(&content);
     } else if target == "TEXTAREA" {
+        // A second description replaces a large one, also where nothing can be selected.
+        if content.contains("PartitionCount") && draft.content.read_untracked().trim().is_empty() {
+            draft.is_all_selected.set_value(true);
+        }
         draft.request_scroll();
     }
 }
