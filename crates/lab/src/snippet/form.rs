@@ -356,7 +356,7 @@ impl EmbedForm {
             {
                 true
             }
-            PartView::Cluster => is_run && parts.has(FigurePart::Cluster),
+            PartView::Cluster => is_run && (is_running || parts.has(FigurePart::Cluster)),
             PartView::Story => {
                 is_run && parts.has(FigurePart::Lag) && self.timeline_view == TimelineView::Story
             }
