@@ -29,6 +29,9 @@ jobs:
       HIGHWATER_CHROMIUM: /usr/bin/google-chrome # The runner's `chromium` is a snapshot build.
     steps:
       - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 26
       - id: tools
         uses: actions/cache/restore@v6
         with:
@@ -85,6 +88,9 @@ jobs:
       pages: read
     steps:
       - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 26
       - id: tools
         uses: actions/cache/restore@v6
         with:
