@@ -7,6 +7,8 @@ import { CLICKS, REST_MS, timeToPaint, toggle } from "./lab.js";
 const LINK = "./?script=set_client=java~0_traffic_every_500ms_for_60s&lang=en&v=1";
 /** The most traffic that the lab's buttons make, with a failover in it. */
 const LONG_LINK = "./?script=set_client=java~0_traffic_every_500ms_for_300s~5s_kill_1~20s_start_1&lang=en&v=1";
+/** The same at twice the rate, on five brokers. */
+const LARGE_LINK = "./?script=set_client=java_rf=5~0_traffic_every_250ms_for_300s~5s_kill_1~20s_start_1&lang=en&v=1";
 /** How long frames are timed: about as long as a failover takes. */
 const TIMED_MS = 8000;
 
@@ -91,13 +93,18 @@ export function runningCluster() {
 }
 
 /** @returns {Promise<void>} */
-export function toggleInLongTraffic() {
-  return withPage({}, async (page) => {
-    await open(page, LONG_LINK);
-    await page.getByRole("button", { name: /^Play/ }).click();
-    await playedTo(page, 1);
-    for (const click of CLICKS) report("toggle to paint, 600 sends (ms)", (await toggle(page, click)).paint);
-  });
+export async function toggleInLongTraffic() {
+  for (const [sends, link] of [
+    ["600", LONG_LINK],
+    ["1,200", LARGE_LINK],
+  ]) {
+    await withPage({}, async (page) => {
+      await open(page, link);
+      await page.getByRole("button", { name: /^Play/ }).click();
+      await playedTo(page, 1);
+      for (const click of CLICKS) report(`toggle to paint, ${sends} sends (ms)`, (await toggle(page, click)).paint);
+    });
+  }
 }
 
 /**

@@ -34,6 +34,7 @@ const PAGE_BUDGETS: &[(&str, Budget)] = &[
     (LATER_TOGGLE, NO_REGRESSION),
     ("later toggle to paint, widget (ms)", NO_REGRESSION),
     ("toggle to paint, 600 sends (ms)", NO_REGRESSION),
+    ("toggle to paint, 1,200 sends (ms)", NO_REGRESSION),
     ("main thread after a toggle (ms)", NO_REGRESSION),
     // The front page loads half as much as the lab. This holds against any baseline.
     ("front page interactive (ms)", TimesFigure(0.65, LAB_LINK)),

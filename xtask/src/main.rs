@@ -32,7 +32,7 @@ use clap::{Args, Parser, Subcommand};
 use xshell::Shell;
 
 /// The baseline of the benchmark.
-const LAST_RELEASE_COMMIT: &str = "aa7fb9c6";
+const LAST_RELEASE_COMMIT: &str = "8bf89ef6";
 
 /// Builds, serves, tests and measures Highwater.
 ///
