@@ -235,3 +235,55 @@ test("the snippets of aa7fb9c6 keep their figures and their heights @phone", asy
   await expect(frame.getByRole("status", { name: "Verdict" })).toHaveCount(0);
   await expect(frame.getByRole("button", { name: "Play", exact: true })).toHaveCount(0);
 });
+
+const fileOf021 = (name: string): string => fixture(`lab/tests/released/8bf89ef6/${name}`);
+
+test("storage of 8bf89ef6 restores the answers, the public address and the platform", async ({ page }) => {
+  const storage = JSON.parse(fixture("lessons/tests/lessons/released/storage-8bf89ef6.json"));
+  await page.addInitScript((items) => Object.assign(localStorage, items), storage);
+  await open(page, "lessons/en/hw-is-the-lowest-leo/#step-1");
+  await expect(page.getByText("Correct.")).toBeVisible();
+
+  await open(page, "?scenario=state-e&v=1");
+  await button(page, "Share").click();
+  await expect(page.getByRole("textbox", { name: "Link", exact: true })).toHaveValue(/^https:\/\/example\.org\/\?scenario=state-e/);
+  await button(page, "Make a figure for a post").click();
+  await expect(page.getByLabel("Platform").locator(":checked")).toHaveText("HTML");
+});
+
+test("the history entry of 8bf89ef6 restores the script with its comments", async ({ page }) => {
+  const { address, state } = JSON.parse(fileOf021("history.json"));
+  await open(page, address);
+  await expect(editor(page)).not.toHaveValue(/# /);
+
+  await page.evaluate((entry) => history.replaceState(entry, ""), state);
+  await page.reload();
+  await ready(page);
+  await expect(editor(page)).toHaveValue(fileOf021("saved.hw"));
+});
+
+test("the snippets of 8bf89ef6 keep their figures and their heights @phone", async ({ page, site, isMobile }) => {
+  const visit = (name: string) =>
+    site.visit(fileOf021(name).replaceAll("https://example.org/", site.at("./")), { head: "", filler: 0, style: "body { max-width: 700px }" });
+  const rows = [/At the start/, /L appends two records/, /F1 fetches/, /F2 fetches/, /F1 fetches/, /F2 보고: HW = 5/];
+
+  await visit("snippet.html");
+  await fits(page);
+  await expect(widget(page).getByRole("status", { name: "Verdict" })).toContainText("m10–m14");
+  expect(await height(page)).toBe(isMobile ? 510 : 390);
+
+  await visit("snippet-comparison.html");
+  await fits(page);
+  await expect(widget(page).getByRole("status", { name: "Verdict" })).toContainText(/m10–m14.*nothing lost/i);
+  expect(await height(page)).toBe(isMobile ? 580 : 530);
+
+  await visit("snippet-worked.html");
+  await fits(page);
+  await expect(widget(page).getByRole("rowheader")).toHaveText(rows);
+  expect(await height(page)).toBe(isMobile ? 1010 : 640);
+
+  await visit("snippet-iframe.html");
+  const frame = page.frameLocator("iframe");
+  await ready(frame);
+  await expect(frame.getByRole("rowheader")).toHaveText(rows);
+});

@@ -36,6 +36,7 @@ const R7B64AEDA: &str = include_str!("released/7b64aeda/links.txt");
 const R56E80974: &str = include_str!("released/56e80974/links.txt");
 const R425C4BB1: &str = include_str!("released/425c4bb1/links.txt");
 const AA7FB9C6: &str = include_str!("released/aa7fb9c6/links.txt");
+const R8BF89EF6: &str = include_str!("released/8bf89ef6/links.txt");
 
 /// The sentences of `ddd2747` that were corrected, and what they are now. A stop is now measured as
 /// the application experiences it, and the full verdict gives the answer's figure. The other
@@ -866,4 +867,88 @@ fn the_other_links_and_scripts_of_aa7fb9c6_open() {
     assert_eq!(formula.scenario().title, "=SUM(A1)");
     let small = open_saved_file("aa7fb9c6/small.hw");
     assert_eq!(outcome(&small.result().verdict), "1 survived");
+}
+
+#[test]
+fn the_incident_of_8bf89ef6_opens_from_every_source() {
+    let open = |name| Session::from_link(link(R8BF89EF6, name));
+    let saved = open_saved_file("8bf89ef6/saved.hw");
+    let answer = saved.result().answer();
+    assert_eq!(answer.data.lost_records(), [10, 11, 12, 13, 14]);
+    assert_eq!((answer.writes.delay().0 + 50) / 100, 86);
+    let public = saved.scenario().with_public_title();
+    assert_eq!(public.title, "팔로워가 멈춘 뒤의 장애 #42");
+
+    let history: serde_json::Value =
+        serde_json::from_str(include_str!("released/8bf89ef6/history.json")).unwrap();
+    for with_comments in [
+        open("Share's link, with comments and tab=script"),
+        open_saved_file("8bf89ef6/windows-utf16.hw"),
+        Session::from_link(history["state"].as_str().unwrap()),
+    ] {
+        assert_eq!(with_comments.text(), saved.text());
+    }
+
+    for without_comments in [
+        open("the address bar at the same moment"),
+        open_saved_file("8bf89ef6/traffic.json"),
+    ] {
+        assert_eq!(without_comments.scenario().with_public_title(), public);
+    }
+
+    for figure in [
+        open_saved_file("8bf89ef6/charts.png"),
+        paste(include_str!("released/8bf89ef6/snippet.html")),
+    ] {
+        assert_eq!(**figure.scenario(), public);
+        assert_eq!(views::timeline_view(&figure), TimelineView::Charts);
+        assert_eq!(attribute(&opened_figure(&figure), "answer"), "short");
+    }
+
+    for pair in [
+        open("a comparison"),
+        open_saved_file("8bf89ef6/comparison.svg"),
+        paste(include_str!("released/8bf89ef6/snippet-comparison.html")),
+    ] {
+        assert_only_run_a_loses(&pair, 10..=14);
+        let b = pair.compared().unwrap().result.answer();
+        assert_eq!((b.writes.delay().0 + 50) / 100, 116);
+    }
+}
+
+#[test]
+fn the_worked_example_of_8bf89ef6_opens_from_every_source() {
+    let saved = open_saved_file("8bf89ef6/worked.hw");
+    assert_eq!(saved.result().answer().data, Data::NothingLost);
+    let cluster = saved.result().run.last().cluster();
+    assert_eq!(cluster.acting_leader().unwrap().hw().0, 5);
+
+    let own = "a figure's own link, with fetch-rows, broker-names and scene-titles";
+    for figure in [
+        Session::from_link(link(R8BF89EF6, own)),
+        paste(link(R8BF89EF6, "the plain iframe of that figure")),
+        open_saved_file("8bf89ef6/story.svg"),
+        paste(include_str!("released/8bf89ef6/snippet-worked.html")),
+        paste(include_str!("released/8bf89ef6/snippet-iframe.html")),
+    ] {
+        assert_eq!(figure.scenario(), saved.scenario());
+        let options = opened_figure(&figure);
+        assert_eq!(attribute(&options, "fetch-rows"), "each");
+        assert_eq!(attribute(&options, "broker-names"), "1:L,2:F1,3:F2");
+        assert_eq!(
+            options.figure.scene_titles,
+            ["", "L appends two records", "", "", "", "F2 보고: HW = 5"]
+        );
+    }
+}
+
+#[test]
+fn a_live_link_of_8bf89ef6_keeps_the_reply_to_its_flip() {
+    let name = "shared during live play: Stall on broker 2, Crash on the leader, then acks flipped from 1 to all";
+    let live = Session::from_link(link(R8BF89EF6, name));
+    assert_eq!(live.present().unwrap().at.0, 23_200);
+    assert!(!live.playing());
+
+    let reply = live.flip_reply(&Text::english()).join(" ");
+    assert!(reply.contains("10.2 s instead of 7.5 s"), "{reply}");
 }

@@ -1,10 +1,11 @@
-//! The commands still read the files that 0.2.0 saved, and keep the keys and types of its JSON.
+//! The commands still read the files that 0.2.0 and 0.2.1 saved, and keep the keys and types of
+//! their JSON. Apart from the answer, both releases wrote the same JSON files.
 
 use serde_json::{Value, json};
 
 use crate::support::{assert_has_shape, highwater, success};
 
-const FILES: &str = "crates/lab/tests/released/aa7fb9c6";
+const FILES: &str = "crates/lab/tests/released";
 
 fn json_of(command: &str, line: &str, input: &str) -> Value {
     let arguments: Vec<_> = line.split(' ').chain(["--json"]).collect();
@@ -21,27 +22,44 @@ fn run(file: &str) -> Value {
 
 #[test]
 fn every_form_of_the_saved_script_has_its_title_and_its_answer() {
-    let released = parse(include_str!("answer-aa7fb9c6.json"));
-    for file in ["saved.hw", "windows-utf16.hw", "traffic.json"] {
-        let now = run(file);
-        assert_eq!(now["title"], "리더가 멈추면 무엇을 잃는가", "{file}");
-        assert_has_shape(&now["answer"], &released, file);
-        for key in ["data", "lost", "writes_stopped_ms"] {
-            assert_eq!(now["answer"][key], released[key], "{file}: {key}");
+    for (release, title, answer) in [
+        (
+            "aa7fb9c6",
+            "리더가 멈추면 무엇을 잃는가",
+            include_str!("answer-aa7fb9c6.json"),
+        ),
+        (
+            "8bf89ef6",
+            "팔로워가 멈춘 뒤의 장애 #42",
+            include_str!("answer-8bf89ef6.json"),
+        ),
+    ] {
+        let released = parse(answer);
+        for name in ["saved.hw", "windows-utf16.hw", "traffic.json"] {
+            let file = format!("{release}/{name}");
+            let now = run(&file);
+            assert_eq!(now["title"], title, "{file}");
+            assert_has_shape(&now["answer"], &released, &file);
+            for key in ["data", "lost", "writes_stopped_ms"] {
+                assert_eq!(now["answer"][key], released[key], "{file}: {key}");
+            }
         }
     }
 }
 
 #[test]
 fn the_other_scripts_run() {
-    assert_eq!(run("title.hw")["title"], "=SUM(A1)");
-    assert_eq!(run("worked.hw")["answer"]["lost"], json!([]));
+    for (release, title) in [("aa7fb9c6", "=SUM(A1)"), ("8bf89ef6", "Ticket #42 in C#")] {
+        assert_eq!(run(&format!("{release}/title.hw"))["title"], title);
+        let worked = run(&format!("{release}/worked.hw"));
+        assert_eq!(worked["answer"]["lost"], json!([]));
+    }
 }
 
 #[test]
 fn a_run_keeps_its_keys_and_its_script_reproduces_it() {
     let released = parse(include_str!("run-aa7fb9c6.json"));
-    let now = run("small.hw");
+    let now = run("aa7fb9c6/small.hw");
     assert_has_shape(&now, &released, "run");
 
     let script = released["script"].as_str().expect("a script");
@@ -51,7 +69,7 @@ fn a_run_keeps_its_keys_and_its_script_reproduces_it() {
 #[test]
 fn operator_output_keeps_its_keys() {
     let released = parse(include_str!("operator-aa7fb9c6.json"));
-    assert_has_shape(&run("small.hw --operator"), &released, "operator");
+    assert_has_shape(&run("aa7fb9c6/small.hw --operator"), &released, "operator");
 }
 
 #[test]

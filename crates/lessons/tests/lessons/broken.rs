@@ -374,6 +374,18 @@ fn a_folder_of_aa7fb9c6_keeps_its_questions_and_its_experiment() {
 }
 
 #[test]
+fn a_folder_of_8bf89ef6_keeps_its_questions_and_its_experiment() {
+    let recordings = ["acks-all-waits-for-whole-isr", "acks-1-lost-on-crash.elr"];
+    let course = load_released("8bf89ef6", "acks-on-one-script", &recordings);
+    let pages = course.pages(&Text::english());
+    let lesson = lessons(&pages).next().unwrap();
+    assert!(lesson.steps[..2].iter().all(|it| it.prediction.is_some()));
+
+    let solved = lesson.experiment.as_ref().unwrap().setup.solved_session();
+    assert_eq!(solved.result().answer().data.lost_records().len(), 9);
+}
+
+#[test]
 fn a_folder_of_653ca528_loads_without_warnings() {
     let recordings = [
         "retry-with-idempotence",

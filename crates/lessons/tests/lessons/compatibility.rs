@@ -220,6 +220,16 @@ fn progress_of_aa7fb9c6_opens_whole() {
 }
 
 #[test]
+fn progress_of_8bf89ef6_opens_whole() {
+    let storage = include_str!("released/storage-8bf89ef6.json");
+    let storage: serde_json::Value = serde_json::from_str(storage).unwrap();
+    let progress = Progress::read(storage[STORAGE_KEY].as_str().unwrap());
+    assert!(progress.is_experiment_done("first-ten-minutes"));
+    assert_eq!(resume(&progress).0, HW);
+    assert_answers(&progress, [(HW, 1, "HW 4", true), (HW, 2, "HW 4", false)]);
+}
+
+#[test]
 fn the_lesson_link_of_57cec148_leads_to_its_experiment() {
     let lesson = lesson("unclean-election");
     let address = Address::read("?step=6", "", &lesson.steps, &Text::english());

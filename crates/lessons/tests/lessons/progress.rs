@@ -90,7 +90,12 @@ fn a_finished_experiment_adds_one_field_to_the_progress_of_every_release() {
         assert_eq!(progress.to_json(), expected.to_string(), "{file:?}");
 
         for entry in entries() {
-            assert!(!progress.is_experiment_done(&entry.slug), "{file:?}");
+            let is_saved = expected[&entry.slug]["experiment"] == true;
+            assert_eq!(
+                progress.is_experiment_done(&entry.slug),
+                is_saved,
+                "{file:?}"
+            );
             let place = progress.place(&entry);
             progress.finish_experiment(&entry.slug);
             expected[&entry.slug]["experiment"] = true.into();
