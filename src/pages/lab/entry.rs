@@ -1,12 +1,20 @@
 //! The lab's history entries. The state of one is its link, or the id of a link in [`long_links`].
+//!
+//! After a restart, Firefox restores a large state but only 2 KB of `sessionStorage`, and Chromium
+//! does the opposite. The newest entry therefore keeps a long link in both: its state has the id
+//! and the link, and its address finds the id.
 
-use highwater_lab::link::{self, LONGEST};
+use highwater_lab::link;
 
 use super::long_links;
 use crate::browser::root::query;
 use crate::browser::{history, storage};
 
-/// Starts a state that has the id of a long link. Without an id, the link is known to be gone.
+/// The longest link that a state holds alone. Chromium saves about 32,000 characters of an entry,
+/// including its address.
+const MAX_STATE_LENGTH: usize = 20_000;
+/// Starts a state that has the id of a long link, and after a space perhaps the link too. Without an
+/// id, the link is known to be gone.
 const LONG_LINK_PREFIX: &str = "long:";
 /// Follows the link of an entry whose traffic extends itself. No link has a space.
 const SENDING_SUFFIX: &str = " sending";
@@ -54,10 +62,12 @@ impl Entry {
     pub fn enter() -> Entry {
         let state = history::state();
         let link = match &state {
-            Some(state) if state.starts_with(LONG_LINK_PREFIX) => {
-                long_link_id(state).and_then(long_links::read)
-            }
-            _ => state.clone(),
+            Some(state) if state.starts_with(LONG_LINK_PREFIX) => match state.split_once(' ') {
+                Some((_, link)) => Some(link.to_owned()),
+                None => long_link_id(state).and_then(long_links::read),
+            },
+            Some(link) => Some(link.clone()),
+            None => long_links::read_by_address(),
         };
 
         match link {
@@ -80,23 +90,28 @@ impl Entry {
 
     /// Makes this the current entry, or a new one. Without a `url`, the address stays as it is.
     pub fn write(&self, url: Option<&str>, is_new: bool) {
-        history::write(Some(&self.store(is_new)), url, is_new);
-    }
+        let state = history::state().unwrap_or_default();
+        let mut replaced = long_link_id(&state);
+        // Entries can share an address, which finds only one link. So the entry that stays behind
+        // keeps only its id, also when the user returns to it.
+        if is_new && let Some(id) = replaced.take() {
+            history::write(Some(&format!("{LONG_LINK_PREFIX}{id}")), None, false);
+        }
+        let is_newest = replaced.is_none() || state.contains(' ');
 
-    /// Stores the link if it is long, and returns the entry's state.
-    fn store(&self, is_new: bool) -> String {
         if self.has_lost_text {
-            return LONG_LINK_PREFIX.to_owned();
+            return history::write(Some(LONG_LINK_PREFIX), url, is_new);
         }
-        if self.link.len() <= LONGEST {
-            return self.print();
-        }
-
-        let replaced = if is_new { None } else { history::state() };
-        match long_links::keep(&self.print(), replaced.as_deref().and_then(long_link_id)) {
-            Some(id) => format!("{LONG_LINK_PREFIX}{id}"),
-            // The state itself still survives a reload, Back and Forward.
-            None => self.print(),
+        let link = self.print();
+        let is_long = link.len() > MAX_STATE_LENGTH;
+        match is_long.then(|| long_links::keep(&link, replaced)).flatten() {
+            Some(id) if is_newest => {
+                history::write(Some(&format!("{LONG_LINK_PREFIX}{id} {link}")), url, is_new);
+                long_links::assign_address(id);
+            }
+            Some(id) => history::write(Some(&format!("{LONG_LINK_PREFIX}{id}")), url, is_new),
+            // Even without storage, the state survives a reload, Back and Forward.
+            None => history::write(Some(&link), url, is_new),
         }
     }
 
@@ -109,7 +124,8 @@ impl Entry {
 }
 
 fn long_link_id(state: &str) -> Option<u64> {
-    state.strip_prefix(LONG_LINK_PREFIX)?.parse().ok()
+    let id = state.strip_prefix(LONG_LINK_PREFIX)?.split(' ').next()?;
+    id.parse().ok()
 }
 
 /// Removes and returns the link that [`Entry::keep_unwritten`] stored for the entry with `link`.

@@ -1,16 +1,33 @@
-//! Keeps the long links of history entries in `sessionStorage`. A browser that restarts restores
-//! that storage with its tab, but drops the state of an entry that exceeds about 64 KB.
+//! Keeps the long links of history entries in `sessionStorage`. When Chromium restarts, it
+//! restores that storage with its tab, but drops the state of an entry that exceeds about 64 KB.
+
+use leptos::prelude::location;
 
 use crate::browser::storage::{keep_in_tab, read_from_tab, remove_from_tab};
 
 /// Holds the id and the length of each link as JSON, starting with the least recently written.
 const INDEX_STORAGE_KEY: &str = "highwater.links";
+/// Holds the id of the newest entry's link, and after a space that entry's address.
+const ADDRESS_STORAGE_KEY: &str = "highwater.links.address";
 /// The total length above which the oldest links are removed. Browsers allow about five million
 /// characters, which the other pages need too.
 const MAX_TOTAL_LENGTH: usize = 2_500_000;
 
 pub fn read(id: u64) -> Option<String> {
     read_from_tab(&storage_key(id))
+}
+
+/// The link that [`assign_address`] last gave to the page's address, if any.
+pub fn read_by_address() -> Option<String> {
+    let stored = read_from_tab(ADDRESS_STORAGE_KEY)?;
+    let id = stored.strip_suffix(&location().href().ok()?)?;
+    read(id.trim_end().parse().ok()?)
+}
+
+/// Lets the page's address find the link `id`, in case its entry loses its state.
+pub fn assign_address(id: u64) {
+    let address = location().href().unwrap_or_default();
+    keep_in_tab(ADDRESS_STORAGE_KEY, &format!("{id} {address}"));
 }
 
 /// Stores `link` under the id `replaced`, or else under a new one. Returns the id, or `None` if
