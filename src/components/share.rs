@@ -267,5 +267,7 @@ pub fn site_url() -> String {
         return String::new();
     }
     let page = location().href().unwrap_or_default();
-    web_sys::Url::new_with_base(use_route().root(), &page).map_or(page, |url| url.href())
+    // The origin has no user name or password, which the page's address may have.
+    let site = web_sys::Url::new_with_base(use_route().root(), &page);
+    site.map_or(page, |url| url.origin() + &url.pathname())
 }

@@ -26,6 +26,7 @@ use crate::figure::AnswerLength;
 use crate::link::widget::{self, Height};
 use crate::session::outcomes::Outcomes;
 use crate::session::{Command, Session, describe, naming};
+use crate::snippet::hosting::without_credentials;
 
 const WARNING_STYLE: TextStyle = TextStyle::new("x-amber", 12, true);
 
@@ -79,7 +80,7 @@ impl Export {
             about = format!("{about} {}", options.figure.caption);
         }
 
-        let link = format!("{}{}", options.page, figure_link(&session, text, options));
+        let link = without_credentials(options.page) + &figure_link(&session, text, options);
 
         let file = SvgFile {
             figure: add_heading_and_footer(drawing, text, options, &name, &settings, &warnings),
@@ -224,7 +225,7 @@ fn add_heading_and_footer(
         drawing,
         Figure::column(2, caption),
     ];
-    if let Some(invitation) = lab_link_text(text, options.page) {
+    if let Some(invitation) = lab_link_text(text, &without_credentials(options.page)) {
         blocks.push(Figure::paragraph(TextStyle::LINK, &invitation, width));
     }
     Figure::column(8, blocks)

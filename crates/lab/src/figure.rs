@@ -197,10 +197,10 @@ impl FigureSpec {
 
         [
             ("heading", self.heading.trim().to_owned()),
-            ("rows", TableEntry::all_without_comments(self.rows.trim())),
+            ("rows", TableEntry::all_for_publishing(self.rows.trim())),
             (
                 "columns",
-                TableEntry::all_without_comments(self.columns.trim()),
+                TableEntry::all_for_publishing(self.columns.trim()),
             ),
             ("show", names(PartView::IN_SHOW_ATTRIBUTE, true)),
             ("controls", controls),

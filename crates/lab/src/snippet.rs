@@ -28,7 +28,7 @@ pub use setup::SetupFile;
 pub use titles::{TitleField, TitledRows};
 pub use urls::UrlTooLong;
 
-use self::hosting::{Addresses, Hosting};
+use self::hosting::{AddressError, Addresses, Hosting};
 use crate::export::{Export, ExportOptions, file_name_hash};
 use crate::link::{self, widget};
 use crate::session::outcomes::Outcomes;
@@ -77,6 +77,7 @@ impl Embed {
     pub fn new(session: &Session, text: &Text, site: &str, mut form: EmbedForm) -> Embed {
         let published = session.for_publishing().whole_run();
         form.place_titles(&published);
+        form.picture_url = hosting::without_credentials(form.picture_url.trim());
         let mut view = published.link_view(Some(form.locale.folder()));
         form.apply_to_view(&mut view);
         let name = match (&form.lesson, &view.content) {
@@ -191,6 +192,12 @@ impl Embed {
         } else {
             is_older(&form.saved_picture).then(|| say!(text, EmbedOldPicture))
         }
+    }
+
+    /// Returns a warning if the URL that the author typed for the picture is on this computer.
+    pub fn local_picture_warning(&self, text: &Text) -> Option<String> {
+        let url = &self.form.picture_url;
+        hosting::is_loopback(url).then(|| AddressError::Loopback(url.clone()).message(text))
     }
 
     /// Returns the error messages that the published widget would show for these options. A lesson

@@ -50,6 +50,7 @@ pub fn SnippetPanel() -> impl IntoView {
             .set_picture_url(event_target_value(&event), current);
     };
     let outdated = Memo::new(move |_| embed.read().outdated_picture_warning(text));
+    let local_picture = Memo::new(move |_| embed.read().local_picture_warning(text));
 
     let too_long = Memo::new(move |_| {
         let error = embed.read().validate_url_length().err()?;
@@ -109,6 +110,9 @@ pub fn SnippetPanel() -> impl IntoView {
                         on:input=set_picture_url
                     />
                 </label>
+                {move || local_picture.get().map(|message| view! {
+                    <p class="share-warning" role="note">{message}</p>
+                })}
             </div>
             <SetupFileView setup=setup.into() />
             <CodeBox label=say!(text, EmbedSnippet) content=code.into() />

@@ -326,3 +326,13 @@ fn a_table_has_its_title_and_rows_and_names_an_invalid_one() {
     let expected = "`rows[2] acks` at character 2: found `2`";
     assert!(error.contains(expected), "{error}");
 }
+
+#[test]
+fn a_picture_has_no_user_name_or_password() {
+    let query = "?scenario=four-toggles&v=1";
+    let plain = drawn(&format!("https://lab.example/{query}"), "plain.svg", &[]);
+    for credentials in ["user:PASSWORD", "TOKEN", "me@corp:p@ss"] {
+        let link = format!("https://{credentials}@lab.example/{query}");
+        assert!(drawn(&link, "credentials.svg", &[]) == plain, "{link}");
+    }
+}

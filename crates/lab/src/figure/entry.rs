@@ -6,6 +6,7 @@ use highwater_core::scenario::{Expected, names};
 use crate::link::{self, Content, LinkError, View, widget};
 use crate::session::Session;
 use crate::session::editing::comments::without_comments;
+use crate::snippet::hosting::without_credentials;
 
 /// A row or a column of a table of outcomes, written `LABEL: name=value name=value`. The label is
 /// optional.
@@ -56,9 +57,9 @@ impl TableEntry {
         entries.iter().map(write).collect::<Vec<_>>().join(" | ")
     }
 
-    /// Removes the comments of the scripts in a `rows` or `columns` attribute. Other entries stay
-    /// as they were written.
-    pub(super) fn all_without_comments(attribute: &str) -> String {
+    /// Removes the comments of the scripts in a `rows` or `columns` attribute, and the credentials
+    /// of its links. The rest stays as it was written.
+    pub(super) fn all_for_publishing(attribute: &str) -> String {
         let rewrite = |written: &str| {
             let entry = TableEntry::parse(written.trim()).expand_links().ok()?;
             let mut view = link::read(&entry.query()).view;
@@ -75,9 +76,13 @@ impl TableEntry {
             Some(TableEntry::format_all(&[TableEntry { run, ..entry }]))
         };
 
-        let entries: Vec<_> = attribute
+        let public_words = |written: &str| {
+            let words = written.split_inclusive(char::is_whitespace);
+            words.map(without_credentials).collect()
+        };
+        let entries: Vec<String> = attribute
             .split('|')
-            .map(|written| rewrite(written).unwrap_or_else(|| written.to_owned()))
+            .map(|written| rewrite(written).unwrap_or_else(|| public_words(written)))
             .collect();
         entries.join("|")
     }

@@ -116,6 +116,23 @@ pub fn is_loopback(url: &str) -> bool {
         || (is_numeric && host.starts_with("127."))
 }
 
+/// Removes the user name and the password from a URL that is about to be published.
+pub(crate) fn without_credentials(url: &str) -> String {
+    let start = url.find("//").map_or(0, |at| at + 2);
+    let (scheme, rest) = url.split_at(start);
+    let authority = rest.split(['/', '?', '#']).next().unwrap_or_default();
+    let is_host = host(&format!("http://{authority}")).is_some();
+    // Without a scheme, `a@2x.png` is a file, and `script=a:b@c` a parameter.
+    let is_url = start > 0 || (authority.contains(':') && !authority.contains('='));
+    if is_host || !is_url {
+        return url.to_owned();
+    }
+
+    // A password that was not escaped can reach past the authority.
+    let end = authority.rfind('@').or_else(|| rest.find('@'));
+    format!("{scheme}{}", &rest[end.map_or(0, |at| at + 1)..])
+}
+
 /// The host of an HTTP or HTTPS URL. `None` for any other scheme, or if the host or the port is
 /// invalid.
 pub(crate) fn host(url: &str) -> Option<&str> {
@@ -224,6 +241,28 @@ mod tests {
         ] {
             let site = format!("https://{public}/");
             assert_eq!(hosting.public_site_url(&site), Ok(Some(site)));
+        }
+    }
+
+    #[test]
+    fn only_credentials_are_removed_from_a_url() {
+        for (url, public) in [
+            ("https://me:pw@a.example/", "https://a.example/"),
+            ("https://me@a.example:8/x@v1/", "https://a.example:8/x@v1/"),
+            ("https://me@corp:p@ss@[::1]/", "https://[::1]/"),
+            ("https://me:p/w#d@a.example/", "https://a.example/"),
+            ("//me:pw@a.example/", "//a.example/"),
+            ("me:pw@a.example/", "a.example/"),
+        ] {
+            assert_eq!(without_credentials(url), public);
+        }
+        for url in [
+            "",
+            "https://a.example/@me/?x=a@b",
+            "../a@2x.png",
+            "script=start_epochs=0:1@2",
+        ] {
+            assert_eq!(without_credentials(url), url);
         }
     }
 

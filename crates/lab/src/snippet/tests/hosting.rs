@@ -243,3 +243,17 @@ fn only_picture_platforms_start_at_a_phones_width() {
     let zhihu = embed(Platform::Zhihu, |form| form.svg = true);
     assert!(zhihu.picture_file_name().ends_with(".png"));
 }
+
+#[test]
+fn a_picture_on_this_computer_gets_a_warning() {
+    let text = Text::english();
+    let warning = |url: &str| {
+        let mut form = EmbedForm::new(Locale::En);
+        form.picture_url = url.to_owned();
+        Embed::new(&Session::from_link(LAB), &text, LOCAL, form).local_picture_warning(&text)
+    };
+    let local = warning(" http://localhost:1313/a.png").expect("a warning");
+    assert!(local.contains("only on this computer"), "{local}");
+    assert_eq!(warning("https://blog.example/a.png"), None);
+    assert_eq!(warning("/a.png"), None);
+}

@@ -21,7 +21,7 @@ fn figure(session: &Session, kind: FigureKind, platform: Platform, rows: &str) -
     Embed::new(session, &Text::english(), SITE, form)
 }
 
-fn assert_has_no_comment(embed: Embed, session: &Session) {
+fn assert_has_no_secret(embed: Embed, session: &Session) {
     let text = Text::english();
     assert_eq!(embed.errors(session, &text), [""; 0]);
     for published in [
@@ -47,10 +47,10 @@ fn only_a_link_keeps_the_comments() {
     assert_eq!(&**Session::from_link(&session.link(None)).text(), COMMENTED);
 
     for platform in Platform::ALL {
-        assert_has_no_comment(figure(&session, FigureKind::Story, platform, ""), &session);
+        assert_has_no_secret(figure(&session, FigureKind::Story, platform, ""), &session);
     }
     for kind in FigureKind::RUN_KINDS {
-        assert_has_no_comment(figure(&session, kind, Platform::Html, ""), &session);
+        assert_has_no_secret(figure(&session, kind, Platform::Html, ""), &session);
     }
 
     let picture = Export::of(&session, &Text::english(), &ExportOptions::default());
@@ -99,7 +99,7 @@ fn the_rows_of_a_table_lose_their_comments() {
             .code()
             .contains("Typed: script=produce acks=0| acks=all")
     );
-    assert_has_no_comment(table, &session);
+    assert_has_no_secret(table, &session);
 }
 
 #[test]
@@ -119,6 +119,25 @@ fn a_picture_of_a_script_with_errors_holds_the_run_that_it_draws() {
             assert!(again.errors().is_empty());
             assert_eq!(**again.scenario(), session.scenario().with_public_title());
         }
-        assert_has_no_comment(embed, &session);
+        assert_has_no_secret(embed, &session);
+    }
+}
+
+#[test]
+fn the_urls_that_an_author_pastes_lose_their_credentials() {
+    let session = Session::from_link(LAB);
+    let rows = "Pasted: https://me:hunter2@lab.example/?scenario=state-a&v=1 | acks=all";
+    let table = figure(&session, FigureKind::Table, Platform::Html, rows);
+    assert_has_no_secret(table, &session);
+
+    for platform in Platform::ALL {
+        let form = EmbedForm {
+            platform,
+            picture: true,
+            picture_url: " https://me:hunter2@blog.example/a.png".to_owned(),
+            ..EmbedForm::new(Locale::En)
+        };
+        let embed = Embed::new(&session, &Text::english(), SITE, form);
+        assert_has_no_secret(embed, &session);
     }
 }
