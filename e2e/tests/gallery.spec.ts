@@ -45,6 +45,23 @@ test("a tile shows its figure alone, with the form below Copy embed @phone", asy
   await expectAccessible(page);
 });
 
+test("a walkthrough warns that its snippet loads from this computer, even with the widget files @phone", async ({ page }) => {
+  await open(page, GALLERY);
+  await tile(page).click();
+  const warning = page.getByRole("note").filter({ hasText: "only on this computer" });
+  await expect(warning).toHaveCount(1);
+  await page.getByRole("checkbox", { name: "Serve the widget from my own site" }).check();
+  await expect(warning).toHaveCount(0);
+
+  await page.getByRole("link", { name: "All figures" }).click();
+  await grid(page).getByRole("link").last().click();
+  await button(page, "Copy embed").scrollIntoViewIfNeeded();
+  await expect(warning).toBeInViewport();
+
+  await page.getByLabel("Public address").fill("https://lab.example/");
+  await expect(warning).toHaveCount(0);
+});
+
 for (const way of ["All figures", "Back"]) {
   test(`${way} returns to the figure's tile, and unloads its widget @phone`, async ({ page }) => {
     await open(page, GALLERY);

@@ -167,7 +167,19 @@ pub fn FigureButtons(item: GalleryItem) -> impl IntoView {
         }
     };
 
+    // The form calls the public address optional beside the widget files, but a walkthrough is not
+    // among them.
+    let loads_locally = move || {
+        is_walkthrough
+            && !needs_picture()
+            && destination.hosting.read().own_files
+            && destination.public_site_url() == Ok(None)
+    };
+
     view! {
+        <Show when=loads_locally>
+            <p class="share-warning" role="note">{say!(text, GalleryNeedsAddress)}</p>
+        </Show>
         <fieldset
             class="contents"
             role="none"
