@@ -37,15 +37,10 @@ test("a comparison shows both of two close durations", async ({ page }) => {
   await expect(dialog.getByRole("definition").filter({ hasText: /^B .*14\.5\ss/ }).last()).toBeVisible();
 });
 
-for (const [path, words] of [
-  ["", /^Data: unknown \(the script has errors\)/],
-  ["embed.html", /^Data\s*unknown the script has errors/],
-] as const) {
-  test(`a script with a line left out has no good answer in ${path || "the lab"}`, async ({ page }) => {
-    await open(page, `${path}?script=set_acks=1~produce~kil_1&v=1`);
-    await expect(page.getByRole("alert")).toContainText("kil");
-    await expect(verdict(page)).toHaveText(words);
-    await expect(page.getByText(/nothing (was )?lost|survived/i).filter({ visible: true })).toHaveCount(0);
-    await expect(page).not.toHaveTitle(/survived|lost/);
-  });
-}
+test("a script with a line left out has no good answer in the lab", async ({ page }) => {
+  await open(page, "?script=set_acks=1~produce~kil_1&v=1");
+  await expect(page.getByRole("alert")).toContainText("kil");
+  await expect(verdict(page)).toHaveText(/^Data: unknown \(the script has errors\)/);
+  await expect(page.getByText(/nothing (was )?lost|survived/i).filter({ visible: true })).toHaveCount(0);
+  await expect(page).not.toHaveTitle(/survived|lost/);
+});

@@ -254,9 +254,13 @@ test("a widget whose run is mistyped shows that error alone", async ({ page, wat
   }
 });
 
-test("an invalid script is reported @full", async ({ page, site }) => {
-  await site.visit(site.lab(`script="0_kil_1"`));
-  await expect(widget(page).getByRole("alert")).toContainText("kil");
+test("a widget with an invalid script shows only the error", async ({ page, site }) => {
+  for (const more of ["", `question="lost"`, `answer="short"`]) {
+    await site.visit(site.lab(`script="set_acks=1~0_cut_1_2~0_cut_1_3~10_produce~20_kil_1" ${more}`));
+    const alert = widget(page).getByRole("alert");
+    await expect(alert).toContainText("kil");
+    await expect(widget(page).getByRole("main")).toHaveText((await alert.textContent()) ?? "");
+  }
 });
 
 test("the example post says what its widgets show", async ({ page }) => {

@@ -89,12 +89,6 @@ test("a short answer follows a flip, which also brings the generated titles back
   await expect(inside.getByRole("term")).toHaveCount(4);
 });
 
-test("a short answer is unknown for a script with errors", async ({ page, site }) => {
-  await site.visit(site.lab(`answer="short"`, "?script=produce~kil_1&v=1"));
-  await expect(verdict(widget(page))).toContainText("Data: unknown (the script has errors)");
-  await expect(widget(page).getByRole("button", { name: "Full verdict" })).toBeHidden();
-});
-
 test("Play brings the first row of a tall Story into view @mobile", async ({ page, site }) => {
   await site.visit(site.lab(`height="900,1500"`, "?scenario=four-toggles&v=1"));
   await fits(page);

@@ -27,7 +27,10 @@ pub fn PreventedByLine(
     let text = use_run_text();
 
     let is_allowed = lab.select(|session| {
-        session.until().is_none() && session.compared().is_none() && !session.is_live()
+        session.until().is_none()
+            && session.compared().is_none()
+            && !session.is_live()
+            && session.errors().is_empty()
     });
     let problem = Memo::new(move |_| lab.run.with(|run| Problem::of(run.answer(), &run.verdict)));
     let is_shown = Memo::new(move |_| is_allowed.get() && problem.read().is_some());

@@ -1,6 +1,5 @@
 //! Invalid attributes, script errors and failed downloads.
 
-use highwater_i18n::mistake::mistake;
 use highwater_i18n::say;
 use highwater_lab::link::widget::error_messages;
 use leptos::prelude::*;
@@ -15,9 +14,6 @@ pub fn Errors(widget: Widget) -> impl IntoView {
     let mut errors = widget.missing_run_messages(text);
     let title = if errors.is_empty() {
         errors = error_messages(text, &widget.options.read_value().mistakes);
-        widget.lab.peek(|session| {
-            errors.extend(session.errors().iter().map(|error| mistake(text, error)));
-        });
         say!(text, WidgetWrong)
     } else {
         say!(text, WidgetNoRun)

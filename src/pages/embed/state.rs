@@ -106,10 +106,11 @@ impl Widget {
     /// The errors that leave the widget without its author's run, if any.
     pub(super) fn missing_run_messages(self, text: &Text) -> Vec<String> {
         let table = self.outcomes.read_value();
-        missing_run_messages(text, &self.options.read_value(), table.as_ref())
+        let session = self.original.read_value();
+        missing_run_messages(text, &session, &self.options.read_value(), table.as_ref())
     }
 
-    /// Whether the session holds the author's run, and not the default scenario in its place.
+    /// Whether the session holds the author's run, and not another in its place.
     pub(super) fn has_run(self, text: &Text) -> bool {
         self.load_error.read_value().is_none() && self.missing_run_messages(text).is_empty()
     }

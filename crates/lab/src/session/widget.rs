@@ -5,7 +5,7 @@ mod missing_run;
 use std::sync::Arc;
 
 use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis};
-use highwater_core::scenario::{Action, Expected, names, nearest, time};
+use highwater_core::scenario::{Action, Expected, nearest, time};
 use highwater_core::sim::Instant;
 use highwater_diagram::messages::Retries;
 use highwater_diagram::part::FigurePart;
@@ -261,13 +261,19 @@ impl Session {
         own.eq(other.runs().map(|result| &result.run.scenario.settings))
     }
 
-    /// Whether all settings in a host message are valid. A message is applied whole or not at all.
+    /// Whether all settings in a host message are valid, and leave the script valid. A message is
+    /// applied whole or not at all.
     pub fn can_apply_host_requests(&self, requests: &[HostRequest]) -> bool {
-        let mut settings = self.scenario.settings.clone();
-        requests.iter().all(|request| match request {
-            HostRequest::Set(name, value) => names::set(&mut settings, name, value).is_ok(),
+        let mut trial = self.clone();
+        let are_valid = requests.iter().all(|request| match request {
+            HostRequest::Set(..) => {
+                trial.error = None;
+                trial.apply_host_request(request.clone());
+                trial.error.is_none()
+            }
             _ => true,
-        })
+        });
+        are_valid && trial.errors.len() <= self.errors.len()
     }
 
     /// Applies a request from the page that embeds the widget. Ignores theme and language requests,

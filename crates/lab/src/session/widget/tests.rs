@@ -196,6 +196,14 @@ fn one_invalid_setting_rejects_the_message() {
 }
 
 #[test]
+fn a_setting_that_breaks_the_script_rejects_the_message() {
+    let (session, _) = open("?script=start_leader=1_isr=1_elr=2~produce&v=1");
+    let accepts = |text: &str| session.can_apply_host_requests(&message(text).expect(text));
+    assert!(accepts("highwater:1?acks=1"));
+    assert!(!accepts("highwater:1?elr=off"));
+}
+
+#[test]
 fn a_toggle_changes_the_runs_until_it_is_set_back() {
     for id in ["four-toggles", "acks-with-retries", "state-e&b.acks=0"] {
         let (original, _) = open(&format!("?scenario={id}"));
