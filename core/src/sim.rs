@@ -48,7 +48,8 @@ mod event_log;
 mod failover;
 pub mod impact;
 mod incidents;
-mod initial_records;
+#[doc(hidden)]
+pub mod initial_records;
 mod isr_order;
 #[cfg(feature = "json")]
 #[doc(hidden)]

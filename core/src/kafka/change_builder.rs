@@ -263,10 +263,8 @@ impl<'a, F: Fn(BrokerId) -> bool> PartitionChangeBuilder<'a, F> {
             return;
         }
 
-        let members = self.target_elr.iter().chain(self.partition.isr.iter());
-        let candidates: BrokerSet = members
-            .filter(|b| self.target_replicas.contains(b))
-            .collect();
+        // This includes the replicas that a reassignment removes.
+        let candidates = self.target_elr.union(&self.partition.isr);
         self.target_elr = candidates
             .minus(&self.target_isr)
             .minus(&self.unclean_shutdown);

@@ -166,7 +166,10 @@ impl Cluster {
                 broker.epoch_end_answered(context, reply_to, response, sink)
             }
             Body::ListOffsetsResponse(response) => {
-                broker.list_offsets_answered(context, reply_to, response, sink)
+                // The checker bounds shutdowns as faults, so only the simulator follows this one.
+                if broker.list_offsets_answered(context, reply_to, response, sink) {
+                    broker.begin_shutdown(sink);
+                }
             }
             Body::AlterPartitionResponse(response) => {
                 broker.alter_partition_answered(context, reply_to, Some(response), sink)

@@ -248,6 +248,8 @@ pub enum EventKind {
         leo: Offset,
         /// The leader's LEO.
         leader_leo: Offset,
+        /// Whether the shutdown hangs, as in 0.10. If not, a controlled shutdown follows.
+        hangs: bool,
     },
     /// A broker's process, network or disk changed.
     Incident {

@@ -252,27 +252,30 @@ impl Broker {
     }
 
     /// Handles the ListOffsets response that follows OFFSET_OUT_OF_RANGE (`fetchOffsetAndTruncate`,
-    /// `kafka-rules.md` 6.5).
+    /// `kafka-rules.md` 6.5). Returns whether the broker must now shut down.
     pub fn list_offsets_answered<S: Sink>(
         &mut self,
         context: &Context<'_>,
         request: MessageId,
         response: &ListOffsetsResponse,
         sink: &mut S,
-    ) {
+    ) -> bool {
         if !self.complete_request(request) {
-            return;
+            return false;
         }
         if let Some(error) = response.error {
             self.set_phase(Phase::Fetching);
-            return self.fetch_failed(error, response.request_leader_epoch, context, sink);
+            self.fetch_failed(error, response.request_leader_epoch, context, sink);
+            return false;
         }
 
         let leo = self.log.leo();
         if response.latest < leo {
             if context.rules().exits_rather_than_truncate && !self.metadata.unclean_leader_election
             {
-                return self.exit(leo, response.latest, sink);
+                let hangs = !context.settings.release.has(Feature::ExitCompletes);
+                self.exit(leo, response.latest, hangs, sink);
+                return !hangs;
             }
             self.truncate(
                 response.latest,
@@ -301,13 +304,14 @@ impl Broker {
         self.set_phase(Phase::Fetching);
         self.record_successful_fetch(true);
         self.ask_leader(context, sink);
+        false
     }
 
     /// Models a follower that is ahead of its leader and logs "Exiting because log truncation is
-    /// not allowed" (`ReplicaFetcherThread.handleOffsetOutOfRange`). Observed on 0.10.2.2: the
-    /// shutdown hook deadlocks on the fetcher thread, so the broker stays registered but stops
-    /// fetching.
-    fn exit<S: Sink>(&mut self, leo: Offset, leader_leo: Offset, sink: &mut S) {
+    /// not allowed" (`ReplicaFetcherThread.handleOffsetOutOfRange`). If it `hangs`, as observed on
+    /// 0.10.2.2, the shutdown hook deadlocks on the fetcher thread, so the broker stays registered
+    /// but stops fetching.
+    fn exit<S: Sink>(&mut self, leo: Offset, leader_leo: Offset, hangs: bool, sink: &mut S) {
         self.set_phase(Phase::Failed);
         sink.event(|| {
             (
@@ -315,6 +319,7 @@ impl Broker {
                     broker: self.id,
                     leo,
                     leader_leo,
+                    hangs,
                 },
                 Cause::of(Rule::FollowerOutOfRange).number(Quantity::Leo(self.id), leo),
             )

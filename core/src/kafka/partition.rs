@@ -33,7 +33,8 @@ pub struct PartitionState {
     pub replicas: Vec<BrokerId>,
     /// In-sync replicas.
     pub isr: BrokerSet,
-    /// Eligible leader replicas.
+    /// Eligible leader replicas. A replica that a reassignment removes stays listed, but cannot be
+    /// elected: see [`PartitionState::candidates`].
     pub elr: BrokerSet,
     /// The last known ELR. Despite the name, every Kafka release stores at most one broker here:
     /// the last known leader.
@@ -56,6 +57,19 @@ impl PartitionState {
     /// Whether a reassignment is in progress.
     pub fn is_reassigning(&self) -> bool {
         !self.adding.is_empty() || !self.removing.is_empty()
+    }
+
+    /// The members of the ISR, and those of the ELR that still have a replica.
+    pub fn candidates(&self) -> BrokerSet {
+        self.isr.union(&self.elr).minus(&self.stale_elr())
+    }
+
+    /// The members of the ELR whose replicas a reassignment has removed.
+    pub fn stale_elr(&self) -> BrokerSet {
+        self.elr
+            .iter()
+            .filter(|b| !self.replicas.contains(b))
+            .collect()
     }
 
     /// The assignment without the replicas that a reassignment is adding.

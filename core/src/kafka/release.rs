@@ -238,6 +238,8 @@ features! {
     Transactions: V0_11 [] "KIP-98, TransactionCoordinator";
     /// Unclean election is off by default.
     UncleanElectionOffByDefault: V0_11 [] "KafkaConfig.Defaults";
+    /// A follower that may not truncate shuts down, instead of hanging.
+    ExitCompletes: V0_11 [] "KAFKA-4039, ShutdownableThread.run";
     /// A forgotten producer gets UNKNOWN_PRODUCER_ID.
     UnknownProducerId: V1_0 [] "ProducerAppendInfo.checkSequence";
     /// Idempotence allows five requests in flight, not one.

@@ -7,7 +7,7 @@ use super::transaction_state::{Transaction, Transactions};
 use crate::kafka::broker::{Broker, Process};
 use crate::kafka::cluster::Cluster;
 use crate::kafka::context::Context;
-use crate::kafka::ids::{BrokerId, BrokerSet, Millis, Offset};
+use crate::kafka::ids::{BrokerId, Millis, Offset};
 use crate::kafka::leader::Leader;
 use crate::kafka::release::Feature;
 use crate::kafka::settings::{Acks, Isolation};
@@ -207,10 +207,11 @@ pub(super) fn serving_leader(simulation: &Simulation) -> Result<(&Broker, &Leade
     let cluster = &simulation.cluster;
     let partition = &cluster.controller.partition;
     let Some(broker) = advertised_leader(cluster) else {
-        let mut eligible: BrokerSet = partition.isr.union(&partition.elr);
-        if eligible.is_empty() {
-            eligible = partition.last_known_elr.iter().copied().collect();
-        }
+        let eligible = if partition.isr.is_empty() && partition.elr.is_empty() {
+            partition.last_known_elr.iter().copied().collect()
+        } else {
+            partition.candidates()
+        };
         return Err(Blocker::NoEligibleLeader(eligible));
     };
 

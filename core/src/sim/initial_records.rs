@@ -12,7 +12,7 @@ use core::ops::Range;
 /// `survivors`.
 ///
 /// Offsets below a survivor's log start were deleted by retention, not lost.
-pub(super) fn lost(start: &Start, survivors: &[&Broker]) -> Vec<Range<Offset>> {
+pub fn lost(start: &Start, survivors: &[&Broker]) -> Vec<Range<Offset>> {
     let retained = survivors
         .iter()
         .map(|b| b.log.log_start())

@@ -543,12 +543,12 @@ fn electable(cluster: &Cluster) -> BrokerSet {
     }
 
     if !partition.isr.is_empty() {
-        return partition.isr.union(&partition.elr);
+        return partition.candidates();
     }
 
     // The last known leader is elected if every ELR member returns from an unclean shutdown.
     let last_known = partition.last_known_elr.iter().copied().collect();
-    let candidates = partition.elr.union(&last_known);
+    let candidates = partition.candidates().union(&last_known);
     if candidates.is_empty() {
         // Only a manual unclean election can choose a leader now, and it may pick any replica.
         partition.replicas.iter().copied().collect()

@@ -33,7 +33,8 @@ pub struct Held {
 impl Held {
     /// Records a state that the case sets directly, at its start or in an operation.
     pub fn begin(&mut self, cluster: &Cluster) {
-        self.odd |= broken_invariant(cluster, true).is_some();
+        self.odd |=
+            broken_invariant(cluster, &cluster.controller.partition.replicas, true).is_some();
         self.ghosts = Ghosts::new(cluster);
         self.ghosts.look(cluster);
         self.given = self.given.union(violated(cluster, &self.ghosts));
@@ -42,7 +43,10 @@ impl Held {
     /// Checks a state, and describes any forbidden violation.
     pub fn look(&mut self, cluster: &Cluster) -> Result<(), String> {
         self.states += 1;
-        if let (false, Some(what)) = (self.odd, broken_invariant(cluster, true)) {
+        if let (false, Some(what)) = (
+            self.odd,
+            broken_invariant(cluster, &cluster.controller.partition.replicas, true),
+        ) {
             return Err(format!("the model is broken: {what}"));
         }
         self.ghosts.look(cluster);

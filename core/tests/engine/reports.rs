@@ -260,3 +260,33 @@ fn the_producers_backoff_does_not_delay_the_consumer() {
     assert_ne!(slow, default);
     assert_eq!(reads(run(&slow)), reads(run(&default)));
 }
+
+#[test]
+fn a_follower_that_exits_cannot_be_elected_from_0_11() {
+    let steps = "replicas=1,2 min.isr=1 / then produce 3 / after 6s stop 2 / then wipe 1 / \
+        then await-fenced 1 / then start 1 / then start 2 / \
+        after 5s config unclean.leader.election.enable=true / then kill 1 / then await-fenced 1";
+    for (version, stays_up) in [("0.10", true), ("0.11", false), ("2.0.0", false)] {
+        let run = run(&format!("set version={version} unclean=false {steps}"));
+        let exits = times(&run, |it| matches!(it, EventKind::BrokerExited { .. }));
+        assert_eq!(exits.len(), 1, "{version}");
+        assert_eq!(broker(&run, 2).is_up(), stays_up, "{version}");
+        assert_eq!(leadership(&run).0 == Some(2), stays_up, "{version}");
+    }
+}
+
+#[test]
+fn a_removed_replica_stays_in_the_elr_and_is_never_elected() {
+    let steps = "set min.isr=3 / then produce / then reassign 1,2 / then kill 1 / \
+        then await-fenced 1 / then kill 2 / then await-fenced 2 / then start 1,2";
+    let offline = run(steps);
+    assert_eq!(partition(&offline).elr.to_string(), "3");
+    assert_eq!(leadership(&offline), (None, vec![]));
+    assert_eq!(record(&offline, 1).lost, None);
+
+    // An unclean shutdown takes it out of the ELR, which frees the last known leader.
+    let freed = run(&format!(
+        "{steps} / then kill 3 / then await-fenced 3 / then start 3"
+    ));
+    assert_eq!(leadership(&freed).0, Some(2));
+}

@@ -352,7 +352,7 @@ fn data_and_copies_name_what_happened() {
         (
             "wiped-last-isr",
             "version=0.11",
-            "8 records lost (m1–m8; only non-leader broker 2 has m1–m5)",
+            "8 records lost (m1–m8; only stopped broker 2 has m1–m5)",
         ),
         (
             "first-back-leads",

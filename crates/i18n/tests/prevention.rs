@@ -541,3 +541,27 @@ fn acks_1_is_offered_if_it_saves_what_acks_0_loses() {
     let script = "set client=java acks=0 / at 0 traffic every 1s for 10s / at 2.5s stop 1";
     assert_lines(&[(script, "The loss would be prevented by: acks=all · acks=1")]);
 }
+
+#[test]
+fn elr_is_no_fix_if_only_a_crashed_member_has_the_records() {
+    let offers_elr = |steps: &str| {
+        let script = format!("set client=java elr=off {steps}");
+        let remedies = search(&script).unwrap().remedies;
+        remedies
+            .iter()
+            .any(|it| it.change.get("eligible.leader.replicas").is_some())
+    };
+    let lagging =
+        "/ then produce / then stop 3 / then pause-fetch 2 / then produce 3 / after 1s produce";
+    let outage = "/ after 4s isolate 2 / after 20s check";
+
+    for acks in [0, 1] {
+        let crash = format!("acks={acks} {lagging} / after 1s kill 1");
+        assert!(!offers_elr(&format!("{crash} {outage}")), "{acks}");
+        // Broker 2 will be elected as the last known leader.
+        assert!(!offers_elr(&format!("{crash} / after 4s kill 2")), "{acks}");
+        // A member that stopped cleanly can still be elected.
+        let stop = format!("acks={acks} {lagging} / after 1s stop 1 / after 0 isolate 2");
+        assert!(offers_elr(&format!("{stop} / after 20s check")), "{acks}");
+    }
+}

@@ -38,7 +38,8 @@ pub enum AckedLoss {
 }
 
 impl AckedLoss {
-    /// `None` if neither run loses an acked record, or if that is unknown of the run `after`.
+    /// `None` if neither run loses an acked record, or if that is unknown of the run `after`, or if
+    /// that run only postpones the loss.
     pub fn of(before: &RunResult, after: &RunResult) -> Option<AckedLoss> {
         let [was_lost, lost] = [before, after].map(|it| it.verdict.acknowledged_lost().count());
         Some(match (was_lost, lost, &after.answer().data) {
@@ -47,6 +48,7 @@ impl AckedLoss {
             (_, 1.., _) => AckedLoss::Remains(lost),
             // A run does not say whether the records of a `start` section were acked.
             _ if after.run.cut_off || after.verdict.lost_initial_count() > 0 => return None,
+            _ if after.answer().has_stranded_records => return None,
             (_, _, Data::Lost { records, .. }) => AckedLoss::OnlyUnacked(records.len()),
             _ if after.run.last().cluster().acting_leader().is_none() => AckedLoss::Undecided,
             _ => AckedLoss::Ends,

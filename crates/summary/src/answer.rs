@@ -19,11 +19,12 @@ mod reason;
 mod record_problem;
 mod repair;
 mod service;
+mod stranded;
 mod timeouts;
 
 use highwater_core::kafka::error::KafkaError;
 use highwater_core::kafka::event::Outcome;
-use highwater_core::kafka::ids::{BrokerId, Millis};
+use highwater_core::kafka::ids::{BrokerId, EventId, Millis};
 use highwater_core::kafka::settings::Acks;
 use highwater_core::sim::impact::{Blocker, Delivery, Write};
 use highwater_core::sim::{Recovery, Run};
@@ -38,6 +39,7 @@ pub(crate) use loss::explain_each_loss;
 pub use misdirection::{LeaderMove, Misdirection};
 pub use read_pause::ReadPause;
 pub use service::{Availability, FrozenHw};
+pub(crate) use stranded::has_stranded_records;
 
 use copies::WeakestAck;
 use service::{Delays, ServiceDelays};
@@ -57,6 +59,9 @@ use crate::{Analysis, NOTICEABLE, SendFailure, Timeout, Waits, read_delay};
 pub struct Answer {
     /// The worst outcome for any record, such as a loss or a duplicate.
     pub data: Data,
+    /// Whether the next election will lose records that `data` does not count as lost yet, because
+    /// only brokers that cannot win it hold them.
+    pub has_stranded_records: bool,
     /// Where members of the ISR differ from the leader at the end, even if `data` has a loss.
     pub log_difference: Option<LogDifference>,
     /// The acting leader at the end, if it replaced another broker or the run started without a
@@ -199,16 +204,19 @@ fn common_failure(facts: Facts<'_>) -> Option<SendFailure> {
 }
 
 impl Answer {
-    /// Whether some records will be lost unless a replaced leader wins the next election.
+    /// Whether some records will be lost unless a replaced leader wins the next election, or
+    /// whoever wins it.
     pub fn has_endangered_records(&self) -> bool {
-        self.reasons.iter().any(|it| {
-            matches!(
-                it,
-                Finding::Loss(
-                    LossFinding::OnlyOnStaleLeader { .. } | LossFinding::MissingOnLastLeader { .. }
+        self.has_stranded_records
+            || self.reasons.iter().any(|it| {
+                matches!(
+                    it,
+                    Finding::Loss(
+                        LossFinding::OnlyOnStaleLeader { .. }
+                            | LossFinding::MissingOnLastLeader { .. }
+                    )
                 )
-            )
-        })
+            })
     }
 
     /// Computes a whole [`Analysis`] of `run` and keeps only the answer.
@@ -263,7 +271,14 @@ impl Answer {
         let worst_harm = record_problems
             .first()
             .filter(|it| !is_endless || it.data.severity() == Severity::Loss);
+        let end = EventId(facts.run.events.len() as u32);
         let mut answer = Answer {
+            has_stranded_records: has_stranded_records(
+                facts.run,
+                facts.verdict,
+                facts.final_cluster(),
+                end,
+            ),
             log_difference: LogDifference::in_isr(facts.final_cluster()),
             new_leader: new_leader(facts),
             copies: weakest.map(|ack| ack.copies),

@@ -29,7 +29,7 @@ pub(crate) use blame::{
     faults_that_prolonged, lasting_faults_of,
 };
 pub use eligibility::{Candidacy, Exclusion, ExclusionReason};
-pub(crate) use leader::{electable_at_end, expired_session, session_timeout};
+pub(crate) use leader::{electable, expired_session, session_timeout};
 pub(crate) use ranking::{causes_of, is_major_part};
 pub(crate) use transaction::HangingTransaction;
 

@@ -16,8 +16,9 @@ pub enum ExitReason {
     OldSession,
     /// `initial.broker.registration.timeout.ms` ran out.
     RegistrationTimeout,
-    /// The follower may not truncate to its leader's log while unclean election is off.
-    LongerLog,
+    /// The follower may not truncate to its leader's log while unclean election is off. In 0.10,
+    /// its shutdown `hangs`.
+    LongerLog { hangs: bool },
 }
 
 impl BrokerExit {
@@ -30,7 +31,9 @@ impl BrokerExit {
             (EventKind::BrokerStopped { broker, .. }, Rule::RegistrationTimeout) => {
                 (*broker, ExitReason::RegistrationTimeout)
             }
-            (EventKind::BrokerExited { broker, .. }, _) => (*broker, ExitReason::LongerLog),
+            (&EventKind::BrokerExited { broker, hangs, .. }, _) => {
+                (broker, ExitReason::LongerLog { hangs })
+            }
             _ => return None,
         };
         Some(BrokerExit { broker, reason })

@@ -38,8 +38,15 @@ pub struct Flip {
 
 impl Flip {
     /// Compares two runs of one script whose settings differ in one toggle. `None` if their results
-    /// are alike.
+    /// are alike, or if one of them only postpones a loss, which would pass for a gain.
     pub fn new(before: &KnownRun<'_>, after: &KnownRun<'_>) -> Option<Flip> {
+        let lost = |run: &KnownRun<'_>| run.results.harms[Harm::Lost as usize];
+        let postpones =
+            |run: &KnownRun<'_>, other| run.results.has_stranded_records && lost(run) < lost(other);
+        if postpones(before, after) || postpones(after, before) {
+            return None;
+        }
+
         let effects = effect::differences(&before.results, &after.results);
         let most_serious = *effects.first()?;
         let first_that_is = |outcome| effects.iter().copied().find(|it| it.outcome() == outcome);

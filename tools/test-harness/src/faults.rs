@@ -170,7 +170,7 @@ impl Faults {
         }
 
         // Removing ISR or ELR members deletes their copies, which may leave fewer than min ISR.
-        let electable = before.isr.union(&before.elr);
+        let electable = before.candidates();
         if electable.iter().any(|b| !after.replicas.contains(&b)) {
             let left = u32::try_from(after.isr.len()).unwrap_or(u32::MAX);
             self.least_min_isr = self.least_min_isr.min(left);

@@ -35,14 +35,17 @@ impl Guard {
             // A script's own initial state can also break the epoch cache and ELR invariants.
             let skips_epoch_and_elr_checks = simulation.scenario.start.is_some()
                 || faults.is_some_and(|faults| faults.lost_unnoticed);
+            let replicas = simulation.scenario.all_replicas();
             self.broken =
-                broken_invariant(&simulation.cluster, skips_epoch_and_elr_checks).map(|what| {
-                    format!(
-                        "at {} ms, after event {}: {what}",
-                        simulation.now,
-                        events.len()
-                    )
-                });
+                broken_invariant(&simulation.cluster, &replicas, skips_epoch_and_elr_checks).map(
+                    |what| {
+                        format!(
+                            "at {} ms, after event {}: {what}",
+                            simulation.now,
+                            events.len()
+                        )
+                    },
+                );
         }
 
         self.seen = events.len();

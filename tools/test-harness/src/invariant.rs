@@ -4,15 +4,20 @@
 use highwater_core::kafka::broker::{Broker, Role};
 use highwater_core::kafka::cluster::Cluster;
 use highwater_core::kafka::epoch_cache::EpochCache;
-use highwater_core::kafka::ids::{LeaderEpoch, Offset};
+use highwater_core::kafka::ids::{BrokerId, LeaderEpoch, Offset};
 use highwater_core::kafka::leader::Leader;
 use highwater_core::kafka::log::Log;
 use highwater_core::kafka::rules::LastKnownLeader;
 
 /// Describes the first violated invariant, if any. `relaxed` skips the epoch cache and ELR checks,
-/// which a script's initial state or a restart with lost records can break.
-pub fn broken_invariant(cluster: &Cluster, relaxed: bool) -> Option<String> {
-    check_partition(cluster, relaxed).or_else(|| {
+/// which a script's initial state or a restart with lost records can break. `all_replicas` are the
+/// brokers that ever hold a replica, since one that a reassignment removes can stay in the ELR.
+pub fn broken_invariant(
+    cluster: &Cluster,
+    all_replicas: &[BrokerId],
+    relaxed: bool,
+) -> Option<String> {
+    check_partition(cluster, all_replicas, relaxed).or_else(|| {
         cluster.brokers.iter().find_map(|broker| {
             let what = check_broker(cluster, broker, relaxed)?;
             Some(format!("broker {}: {what}", broker.id))
@@ -30,7 +35,7 @@ macro_rules! first_false {
     }};
 }
 
-fn check_partition(cluster: &Cluster, relaxed: bool) -> Option<String> {
+fn check_partition(cluster: &Cluster, all_replicas: &[BrokerId], relaxed: bool) -> Option<String> {
     let partition = &cluster.controller.partition;
     let replica = |broker| partition.replicas.contains(&broker);
     let overlap = partition.isr.iter().find(|b| partition.elr.contains(*b));
@@ -40,7 +45,7 @@ fn check_partition(cluster: &Cluster, relaxed: bool) -> Option<String> {
 
     first_false! {
         partition.isr.iter().all(replica) => "ISR {} is not among the replicas", partition.isr;
-        partition.elr.iter().all(replica) => "ELR {} is not among the replicas", partition.elr;
+        partition.elr.iter().all(|b| all_replicas.contains(&b)) => "ELR {} was never among the replicas", partition.elr;
         partition.leader.is_none_or(replica) => "leader {:?} is not a replica", partition.leader;
         relaxed || overlap.is_none() => "{overlap:?} is in ISR and ELR";
         relaxed || cluster.controller.elr_enabled || partition.elr.is_empty() => "ELR {} although ELR is off", partition.elr;

@@ -105,7 +105,7 @@ fn check_acting_leader(
     let min = broker.effective_min_isr(&context) as usize;
     let partition = &cluster.controller.partition;
     let maximal = leader.maximal_isr(&context);
-    let electable = partition.isr.union(&partition.elr);
+    let electable = partition.candidates();
     require(
         Property::EffIsrSuperset,
         leader.committed_isr.len() < min || electable.minus(&maximal).is_empty(),
@@ -132,7 +132,7 @@ fn held_by_any(held: &[(&Broker, Intervals)]) -> Intervals {
 /// and unfenced.
 fn is_live_candidate(cluster: &Cluster, broker: &Broker) -> bool {
     let partition = &cluster.controller.partition;
-    let member = partition.isr.contains(broker.id) || partition.elr.contains(broker.id);
+    let member = partition.candidates().contains(broker.id);
     let registered = cluster
         .controller
         .brokers

@@ -36,7 +36,7 @@ kinds! {
     Step { step }
     BrokerStopped { broker, how, leo, checkpointed_hw }
     BrokerStarted { broker, leo, hw, forgotten_epochs, clean }
-    BrokerExited { broker, leo, leader_leo }
+    BrokerExited { broker, leo, leader_leo, hangs }
     Incident { broker, what }
     ControllerStopped {}
     ControllerStarted { elected }

@@ -38,7 +38,8 @@ pub fn of_run(notation: &NotationRun, labels: &Labels, findings: &mut Findings) 
         }
         // The log grows to hundreds of thousands of batches, so check the invariants per step and
         // not per event.
-        broken = broken.or_else(|| broken_invariant(&simulation.cluster, false));
+        let replicas = simulation.scenario.all_replicas();
+        broken = broken.or_else(|| broken_invariant(&simulation.cluster, &replicas, false));
         findings.place = format!("after {} steps", step.steps.end);
         let keys = step.raw.as_object().into_iter().flatten();
         for (key, wanted) in keys.filter(|(key, _)| !look::NOT_EXPECTED.contains(&key.as_str())) {

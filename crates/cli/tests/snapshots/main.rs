@@ -165,6 +165,19 @@ fn reported_incidents_keep_their_corrections() {
             &["Broker 3 joined the ISR at a new leader's stale HW"],
         ),
         ("stall-omitted", &["broker 2 stalled at 12.8 s"]),
+        (
+            "elr-keeps-removed-replicas",
+            &["Writes: still stopped", "a removed replica in the ELR"],
+        ),
+        (
+            "follower-exits",
+            &[
+                "Writes: still stopped",
+                "Broker 2 exited",
+                "Broker 3 exited",
+            ],
+        ),
+        ("elr-only-postpones-the-loss", &["prevented by: acks=all"]),
     ] {
         let file = format!("crates/cli/tests/snapshots/reports/{name}.hw");
         let (_, answer) = story_and_answer(&file, &[]);

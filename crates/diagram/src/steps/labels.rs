@@ -123,7 +123,7 @@ pub fn fault_label(text: &Text, fault: BrokerFault) -> String {
 
 /// Says why a change left the partition without a leader, as in "no replica can be elected".
 pub fn describe_no_leader(text: &Text, change: &PartitionChange) -> String {
-    match broker_list(&change.after.elr) {
+    match broker_list(&change.after.elr.minus(&change.after.stale_elr())) {
         brokers if brokers.is_empty() => say!(text, SceneNoLeader),
         brokers => say!(text, SceneElrUnavailable, brokers),
     }

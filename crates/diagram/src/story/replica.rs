@@ -56,7 +56,9 @@ pub fn replica_cells(
 fn replica_cell(context: &SceneContext<'_>, cluster: &Cluster, broker: &Broker) -> ReplicaCell {
     let text = context.text;
     let status = context.status;
-    let is_eligible = context.shows_elr && status.partition.elr.contains(broker.id);
+    let is_eligible = context.shows_elr
+        && status.partition.elr.contains(broker.id)
+        && status.partition.replicas.contains(&broker.id);
     let takeover = context.takeover.filter(|it| it.winner == broker.id);
     let (line, role) = match status.role_of(broker.id) {
         _ if let Some(takeover) = takeover => match takeover.promptly_at {

@@ -264,7 +264,8 @@ pub(super) fn describe_exit(text: &Text, BrokerExit { broker, reason }: BrokerEx
     match reason {
         ExitReason::OldSession => say!(text, SceneExitsEarly, broker),
         ExitReason::RegistrationTimeout => say!(text, SceneExits, broker),
-        ExitReason::LongerLog => say!(text, SceneHalts, broker),
+        ExitReason::LongerLog { hangs: true } => say!(text, SceneHalts, broker),
+        ExitReason::LongerLog { hangs: false } => say!(text, SceneExitsAhead, broker),
     }
 }
 

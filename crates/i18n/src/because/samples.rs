@@ -167,6 +167,7 @@ fn scripted_events() -> Vec<EventKind> {
             broker: B1,
             leo: Offset(3),
             leader_leo: Offset(2),
+            hangs: false,
         },
         EventKind::ControllerStopped,
         EventKind::ControllerStarted { elected: false },

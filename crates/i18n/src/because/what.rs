@@ -173,6 +173,7 @@ impl Narrator<'_> {
                 broker,
                 leo,
                 leader_leo,
+                ..
             } => say!(text, Exited, broker, leo, leader_leo),
             EventKind::ControllerStopped => say!(text, ControllerStopped),
             EventKind::ControllerStarted { .. } => say!(text, ControllerStarted),

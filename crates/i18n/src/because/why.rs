@@ -113,6 +113,12 @@ impl Narrator<'_> {
             Rule::TargetElr if is_registration_after_crash(&event.kind) => {
                 say!(self.text, WhyElrUnproven)
             }
+            Rule::TargetElr
+                if let EventKind::PartitionChanged { after, .. } = &event.kind
+                    && !after.stale_elr().is_empty() =>
+            {
+                say!(self.text, WhyStaleElr)
+            }
             Rule::Fence if is_clean_shutdown(&event.kind) => say!(self.text, WhyLeavesCleanly),
             Rule::LeaderHw => self.explain_leader_hw_advance(event),
             Rule::UnstableOffset => self.explain_lso(&event.cause),

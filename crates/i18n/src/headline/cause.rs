@@ -111,6 +111,7 @@ pub fn describe_reason(text: &Text, cause: &WaitReason, tense: Tense) -> String 
             let cause = match awaited_brokers(text, awaited, *candidacy, all_needed) {
                 Some(who) if is_present => say!(text, CauseControllerWaits, who),
                 Some(who) => say!(text, CauseControllerWaited, who),
+                None if *candidacy == Candidacy::StaleElr => say!(text, CauseStaleElr),
                 None => say!(text, CauseNoCandidate),
             };
             with_passed_over(text, cause, *excluded, *is_due_to_setting)
@@ -262,6 +263,7 @@ fn awaited_brokers(
         Candidacy::LastKnownLeader(_) => {
             say!(text, AwaitedCrashedElr, brokers = broker_list(all_needed))
         }
+        Candidacy::StaleElr => return None,
         _ if awaited.is_empty() => return None,
         Candidacy::OnlyReplica => say!(text, AwaitedOnlyReplica, brokers),
         Candidacy::LastInSync => say!(text, AwaitedLastInSync, brokers),

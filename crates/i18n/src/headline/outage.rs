@@ -121,7 +121,8 @@ pub fn describe(text: &Text, finding: &OutageFinding) -> String {
         &OutageFinding::Exited(BrokerExit { broker, reason }) => match reason {
             ExitReason::OldSession => say!(text, ExitedInOldSession, broker),
             ExitReason::RegistrationTimeout => say!(text, ExitedUnregistered, broker),
-            ExitReason::LongerLog => say!(text, ExitedWithLongerLog, broker),
+            ExitReason::LongerLog { hangs: true } => say!(text, HungWithLongerLog, broker),
+            ExitReason::LongerLog { hangs: false } => say!(text, ExitedWithLongerLog, broker),
         },
         OutageFinding::StartIgnored { broker, at } => {
             say!(text, StartIgnored, broker, at = duration(*at))

@@ -119,9 +119,8 @@ impl RunResult {
         let Some(now) = present else {
             return KnownRun::whole(self.analyzed());
         };
-        let next_event = EventId(self.run.events_before(now) as u32);
         let is_known = !self.run.cut_off || now <= self.end();
-        is_known.then(|| KnownRun::until(self.analyzed(), self.history(), now.at, next_event))
+        is_known.then(|| KnownRun::until(self.analyzed(), &self.run, self.history(), now))
     }
 
     /// An index for looking up the faults, broker roles and ISR at any point of the run.

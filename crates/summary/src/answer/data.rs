@@ -95,7 +95,7 @@ impl Data {
         let mut kept_by = BrokerSet::new();
         let mut kept = Vec::new();
         for broker in &facts.final_cluster().brokers {
-            let held = lost_records_still_in(&broker.log, &records);
+            let held = records_still_in(&broker.log, &records);
             if !held.is_empty() || initial_records::has_first_lost(facts, &broker.log) {
                 kept_by.insert(broker.id);
                 kept.extend(held);
@@ -156,7 +156,7 @@ fn is_recoverable(facts: Facts<'_>, lost: &[u64]) -> bool {
         return false;
     };
 
-    let held = lost_records_still_in(&broker.log, lost);
+    let held = records_still_in(&broker.log, lost);
     let has_initial = facts.verdict.lost_initial.last().is_none_or(|offsets| {
         offsets.end <= broker.leo() && initial_records::has_first_lost(facts, &broker.log)
     });
@@ -165,12 +165,14 @@ fn is_recoverable(facts: Facts<'_>, lost: &[u64]) -> bool {
         && lost.iter().all(|record| held.contains(record))
 }
 
-fn lost_records_still_in(log: &Log, lost: &[u64]) -> Records {
+/// Those of the sorted `records` that `log` has.
+pub(super) fn records_still_in(log: &Log, records: &[u64]) -> Records {
     let mut held = Vec::new();
     for batch in log.batches() {
         if let Payload::Records { first } = batch.payload {
-            let [from, to] = [first, first + batch.count].map(|n| lost.partition_point(|r| *r < n));
-            held.extend(&lost[from..to]);
+            let [from, to] =
+                [first, first + batch.count].map(|n| records.partition_point(|r| *r < n));
+            held.extend(&records[from..to]);
         }
     }
 

@@ -106,7 +106,7 @@ pub(super) fn find(facts: Facts<'_>, delays: &Delays<'_>) -> Option<Repair> {
 fn has_no_successor(facts: Facts<'_>) -> bool {
     let controller = &facts.final_cluster().controller;
     let partition = &controller.partition;
-    let candidates = partition.isr.union(&partition.elr);
+    let candidates = partition.candidates();
     !controller.config.unclean_leader_election && candidates.iter().eq(partition.leader)
 }
 

@@ -18,6 +18,8 @@ pub enum Candidacy {
     IsrOrElr,
     /// The whole ELR has crashed, so the controller will fall back to this last known leader.
     LastKnownLeader(BrokerId),
+    /// It waits for none. The ELR lists a removed replica, which rules out that fallback.
+    StaleElr,
 }
 
 /// A replica that did not win an election.
@@ -64,9 +66,8 @@ impl Exclusion {
             let EventKind::PartitionChanged { before, .. } = &event.kind else {
                 return None;
             };
-            let broker = brokers
-                .iter()
-                .find(|id| before.isr.contains(*id) || before.elr.contains(*id))?;
+            let candidates = before.candidates();
+            let broker = brokers.iter().find(|id| candidates.contains(*id))?;
             Some((broker, event))
         })?;
 
@@ -137,7 +138,7 @@ impl Exclusion {
                     .value(Quantity::InControlledShutdown(id))
                     .is_none()
         };
-        let eligible = before.isr.union(&before.elr);
+        let eligible = before.candidates();
         let status = facts.index.status_after_events(election.id.0);
 
         let is_rival = |id: &BrokerId| {

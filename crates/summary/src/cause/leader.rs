@@ -1,6 +1,7 @@
 //! Explains the time without a working leader.
 
 use highwater_core::kafka::cause::Rule;
+use highwater_core::kafka::cluster::Cluster;
 use highwater_core::kafka::event::{ChangeReason, Event, EventKind, Incident, Stop};
 use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis};
 use highwater_core::kafka::rules::LastKnownLeader;
@@ -209,10 +210,12 @@ pub fn no_candidate_reason(facts: Facts<'_>, awaited: &BrokerSet, at: Millis) ->
         sufficient_candidates(earlier, awaited, &partition.elr)
     };
 
-    // Once every member of a crashed ELR has registered, only the last known leader can win.
+    // Once every member of a crashed ELR has registered, only the last known leader can win. A
+    // removed replica keeps the ELR from becoming empty, so no return helps.
     let last_leader = partition.last_known_elr.first().copied();
-    let last_leader = last_leader
+    let mut last_leader = last_leader
         .filter(|_| awaited.is_empty() && rules.last_known_leader != LastKnownLeader::Off);
+    let blocked_leader = last_leader.take_if(|_| !partition.stale_elr().is_empty());
     let mut all_needed = BrokerSet::new();
     if let Some(broker) = last_leader {
         all_needed = partition.elr.clone();
@@ -228,6 +231,7 @@ pub fn no_candidate_reason(facts: Facts<'_>, awaited: &BrokerSet, at: Millis) ->
         _ if let Some(broker) = last_leader.filter(|_| !all_needed.is_empty()) => {
             Candidacy::LastKnownLeader(broker)
         }
+        _ if blocked_leader.is_some() => Candidacy::StaleElr,
         _ if partition.replicas.len() == 1 => Candidacy::OnlyReplica,
         0 => Candidacy::Elr,
         others if others == awaited.len() => Candidacy::LastInSync,
@@ -243,19 +247,24 @@ pub fn no_candidate_reason(facts: Facts<'_>, awaited: &BrokerSet, at: Millis) ->
     }
 }
 
-/// The replicas that can win the next election when the run ends, if they are back in time.
-pub fn electable_at_end(facts: Facts<'_>) -> BrokerSet {
-    let controller = &facts.final_cluster().controller;
+/// The replicas that can win the next election in `cluster`, if they are back in time. `earlier`
+/// are the events that led to it.
+pub fn electable(cluster: &Cluster, earlier: &[Event]) -> BrokerSet {
+    let controller = &cluster.controller;
     let partition = &controller.partition;
-    if controller.config.unclean_leader_election && facts.settings().rules.reads_unclean_config() {
+    if controller.config.unclean_leader_election && cluster.settings.rules.reads_unclean_config() {
         return partition.replicas.iter().copied().collect();
     }
-
-    let mut eligible = partition.isr.clone();
-    if facts.settings().elr_enabled() {
-        eligible = eligible.union(&partition.elr);
+    if !cluster.settings.elr_enabled() {
+        return partition.isr.clone();
     }
-    sufficient_candidates(&facts.run.events, &eligible, &partition.elr)
+
+    let candidates = sufficient_candidates(earlier, &partition.candidates(), &partition.elr);
+    if candidates.is_empty() && cluster.settings.rules.last_known_leader != LastKnownLeader::Off {
+        partition.last_known_elr.iter().copied().collect()
+    } else {
+        candidates
+    }
 }
 
 /// The session timeout, if the controller overlooked a candidate until an expired session made it

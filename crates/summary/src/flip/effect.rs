@@ -147,6 +147,8 @@ pub(super) struct Results {
     /// The count of each of [`Harm::ALL`]. The Data tile shows the first that is not zero.
     pub harms: [u64; 6],
     pub is_loss_undecided: bool,
+    /// See [`Answer::has_stranded_records`](crate::Answer::has_stranded_records).
+    pub has_stranded_records: bool,
     pub writes: Interruption,
     /// True in live play if failed sends take the tile's one note from a delay that has ended.
     pub hides_writes: bool,

@@ -2,10 +2,10 @@
 
 use highwater_core::kafka::ids::{EventId, Millis};
 use highwater_core::kafka::settings::{Acks, Settings};
-use highwater_core::sim::RecordVerdict;
+use highwater_core::sim::{Instant, RecordVerdict, Run};
 
 use super::effect::{Harm, Interruption, Results};
-use crate::answer::{Answer, Data, ReadsAtEnd};
+use crate::answer::{Answer, Data, ReadsAtEnd, has_stranded_records};
 use crate::trial::AnalyzedRun;
 use crate::{ClientDelay, DelayKind, Election, History, Service, ServiceState};
 
@@ -36,6 +36,7 @@ impl<'a> KnownRun<'a> {
             harms: final_harms(run),
             is_loss_undecided: answer.data == Data::NothingLostYet
                 || answer.has_endangered_records(),
+            has_stranded_records: answer.has_stranded_records,
             writes: final_interruption(answer, Service::Writes),
             hides_writes: false,
             failed: answer.failed,
@@ -52,13 +53,15 @@ impl<'a> KnownRun<'a> {
         })
     }
 
-    /// A run as live play knows it at `now`, before `next_event`.
+    /// A run as live play knows it at `present`. `simulated` is the run that was analysed.
     pub fn until(
         run: AnalyzedRun<'a>,
+        simulated: &Run,
         history: &History,
-        now: Millis,
-        next_event: EventId,
+        present: Instant,
     ) -> KnownRun<'a> {
+        let now = present.at;
+        let next_event = EventId(simulated.events_before(present) as u32);
         let losses = &run.summary.losses;
         let duplicated = history.duplicated.iter().filter(|it| it.0 < next_event);
 
@@ -69,9 +72,20 @@ impl<'a> KnownRun<'a> {
         let writes = present_interruption(run, history, Service::Writes, now);
         let (failed, _) = history.failed_records(now);
 
+        // Rebuilding the cluster is slow, and needless while it has a leader.
+        let status = run.summary.index.status_after_events(next_event.0);
+        let is_stranded = status.partition.leader.is_none()
+            && has_stranded_records(
+                simulated,
+                run.verdict,
+                simulated.at(present).cluster(),
+                next_event,
+            );
+
         let results = Results {
             harms,
             is_loss_undecided: false,
+            has_stranded_records: is_stranded,
             writes,
             hides_writes: writes.is_over() && failed > 0,
             failed,

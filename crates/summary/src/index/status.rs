@@ -358,7 +358,12 @@ impl ClusterStatus {
                     self.registering.insert(broker);
                 }
             }
-            EventKind::BrokerExited { broker, .. } => return self.exited.insert(broker),
+            EventKind::BrokerExited { broker, hangs, .. } => {
+                self.exited.insert(broker);
+                if !hangs {
+                    self.stopping.insert(broker);
+                }
+            }
             EventKind::BrokerFenced { broker, .. } => return self.fenced.insert(broker),
             EventKind::BrokerUnfenced { broker, .. } => return self.fenced.remove(broker),
             EventKind::BrokerRegistered { broker, .. } => return self.registering.remove(broker),

@@ -227,6 +227,7 @@ pub(super) fn is_lesser_loss([before, after]: [AnalyzedRun<'_>; 2]) -> bool {
         && !misleads_producer(after)
         && !after.answer().data.lost_records().is_empty()
         && after.summary.losses.unnamed.is_empty()
+        && !after.answer().has_stranded_records
         && !after.answer().hit_limit
 }
 

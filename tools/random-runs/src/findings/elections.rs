@@ -60,7 +60,8 @@ impl Change<'_> {
 }
 
 pub fn is_eligible(partition: &PartitionState, broker: BrokerId) -> bool {
-    partition.isr.contains(broker) || partition.elr.contains(broker)
+    partition.isr.contains(broker)
+        || (partition.elr.contains(broker) && partition.replicas.contains(&broker))
 }
 
 impl<'a> History<'a> {

@@ -136,12 +136,15 @@ impl History<'_> {
         }
     }
 
-    /// Whether a `stop` step came after the broker's last clean shutdown.
+    /// Whether a `stop` step or the broker's own exit came after its last clean shutdown.
     pub fn was_told_to_stop(&self, id: BrokerId, next: EventId) -> bool {
         let earlier = self.before(next).iter().rev();
         earlier
             .take_while(|event| !matches!(event.kind, EventKind::BrokerStopped { broker, how: Stop::Clean, .. } if broker == id))
-            .any(|event| self.action_of(event) == Some(&Action::Stop(id)))
+            .any(|event| match event.kind {
+                EventKind::BrokerExited { broker, hangs, .. } => broker == id && !hangs,
+                _ => self.action_of(event) == Some(&Action::Stop(id)),
+            })
     }
 
     /// Whether the run ends with a broker that was told to stop, still runs, and has no controller.

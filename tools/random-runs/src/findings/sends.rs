@@ -87,7 +87,7 @@ impl History<'_> {
         let partition = self.partition_at(self.end());
         let brokers = match partition.leader {
             Some(leader) => [leader].into_iter().collect(),
-            None => partition.isr.union(&partition.elr),
+            None => partition.candidates(),
         };
         brokers
             .iter()

@@ -138,7 +138,11 @@ fn supports_loss(history: &History<'_>, finding: &LossFinding) -> bool {
             let end = history.end();
             let partition = history.partition_at(end);
             let has_all = |id| records.iter().all(|it| history.holds(id, *it, end));
-            let can_win = |id| is_eligible(partition, id) || history.allowed_unclean_election(end);
+            let can_win = |id| {
+                is_eligible(partition, id)
+                    || partition.last_known_elr == [id]
+                    || history.allowed_unclean_election(end)
+            };
             let mut replicas = partition.replicas.iter();
             history.final_leader().is_none()
                 && each(records, |it| {
@@ -460,8 +464,10 @@ fn has_exited(history: &History<'_>, exit: BrokerExit) -> bool {
     let is_down = !run.last().cluster().is_up(Node::Broker(exit.broker));
 
     match exit.reason {
-        ExitReason::LongerLog => since_start.any(|kind| match kind {
-            EventKind::BrokerExited { broker, .. } => *broker == exit.broker,
+        ExitReason::LongerLog { hangs: said } => since_start.any(|kind| match kind {
+            EventKind::BrokerExited { broker, hangs, .. } => {
+                *broker == exit.broker && *hangs == said
+            }
             _ => false,
         }),
         ExitReason::OldSession => {

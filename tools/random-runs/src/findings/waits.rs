@@ -94,6 +94,9 @@ WaitReason::NoSuccessor(broker) => window.waited_for_session(broker) && window.l
         } => window.awaited_candidates(awaited, candidacy, out_of_sync, excluded)
             && match candidacy {
                 Candidacy::LastKnownLeader(broker) => window.had_crashed_elr(all_needed, broker),
+                Candidacy::StaleElr => all_needed.is_empty() && window.at_some_point(|partition, _| {
+                    partition.elr.iter().any(|id| !partition.replicas.contains(&id))
+                }),
                 _ => all_needed.is_empty(),
             },
         WaitReason::NoReplicaUp | WaitReason::UncleanTimer => window.at_some_point(|_, next| {
@@ -361,8 +364,10 @@ impl Window<'_> {
                 && awaited.iter().all(|id| match candidacy {
                     Candidacy::OnlyReplica => partition.replicas == [id],
                     Candidacy::IsrOrElr => is_eligible(partition, id),
-                    Candidacy::LastKnownLeader(_) => false,
-                    Candidacy::Elr => partition.elr.contains(id),
+                    Candidacy::LastKnownLeader(_) | Candidacy::StaleElr => false,
+                    Candidacy::Elr => {
+                        partition.elr.contains(id) && partition.replicas.contains(&id)
+                    }
                     Candidacy::LastInSync => {
                         partition.isr.contains(id) || partition.last_known_elr.contains(&id)
                     }

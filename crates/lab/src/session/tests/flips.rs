@@ -2,9 +2,11 @@
 
 use expect_test::expect;
 use highwater_i18n::{Text, every_language};
+use highwater_summary::answer::Data;
 
 use super::guidance::flips;
 use super::*;
+use crate::explain::ChangeReply;
 use crate::short_answer::ShortAnswer;
 use crate::toggle::Toggle;
 
@@ -248,4 +250,25 @@ fn the_reason_is_about_an_endless_outage_rather_than_a_duplicate() {
     expect![[r#"
         Writes: still stopped | Reads: still stopped | Brokers 1, 2 and 3 crashed. Writes and reads have been stopped since 40 s: no leader can now be elected without each of brokers 2 and 3, because the whole ELR crashed.
     "#]].assert_eq(&short_answer(&session));
+}
+
+#[test]
+fn a_flip_that_only_postpones_the_loss_has_no_reply() {
+    let script = "set client=java acks=1 elr=off\nat 0 traffic every 500ms for 60s\n\
+        at 2s pause-fetch 2\nat 4s stop 3\nat 8s kill 1\nat 12s isolate 2";
+
+    let mut whole = open(script);
+    whole.apply(set("elr", "on"));
+    assert_eq!(whole.result().answer().data, Data::NothingLostYet);
+    assert_eq!(reply(&whole), "");
+    assert_eq!(*whole.reply(), ChangeReply::default());
+    whole.apply(set("elr", "off"));
+    assert_eq!(reply(&whole), "");
+
+    let repaired = format!("{script}\nat 40s start 1 no-wait\nat 50s heal 2");
+    for script in [script, &repaired] {
+        let mut live = live_at(script, 30_000);
+        live.apply(set("elr", "on"));
+        assert_eq!(reply(&live), "");
+    }
 }

@@ -5,7 +5,7 @@ use highwater_core::kafka::ids::{BrokerSet, EventId};
 
 use super::holdings::Holdings;
 use crate::Records;
-use crate::cause::electable_at_end;
+use crate::cause::electable;
 use crate::facts::{Facts, is_missing};
 use crate::finding::{Finding, LossFinding};
 use crate::index::ReplicaRole;
@@ -65,7 +65,7 @@ fn missing_on_candidates(
     written: &[u64],
     holders: impl Fn(u64) -> BrokerSet,
 ) -> Option<LossFinding> {
-    let electable = electable_at_end(facts);
+    let electable = electable(facts.final_cluster(), &facts.run.events);
     let replicas = &facts.index.last().partition.replicas;
     let mut keepers: BrokerSet = replicas.iter().copied().collect();
     let mut records = Records::new();

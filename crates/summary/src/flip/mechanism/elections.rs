@@ -20,8 +20,7 @@ pub(super) fn elected_from_elr(pair: Pair<'_>) -> Option<Mechanism> {
         Some(election) => index.status_after_events(election.event.0),
         None => index.at(pair.loose.now),
     };
-    let is_eligible =
-        status.partition.isr.contains(broker) || status.partition.elr.contains(broker);
+    let is_eligible = status.partition.candidates().contains(broker);
     (!is_eligible).then_some(Mechanism::ElectedFromElr(broker))
 }
 
@@ -37,7 +36,7 @@ pub(super) fn passed_over_crashed(pair: Pair<'_>) -> Option<Mechanism> {
     let changes = pair.strict.run.summary.index.partition_changes().iter();
     let exit = changes
         .filter(|change| change.at <= loose.at)
-        .rfind(|change| change.before.isr.contains(broker) || change.before.elr.contains(broker))?;
+        .rfind(|change| change.before.candidates().contains(broker))?;
     let after_crash = ChangeReason::Registered {
         broker,
         clean: false,
