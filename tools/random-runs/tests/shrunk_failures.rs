@@ -837,3 +837,19 @@ fn a_backlog_ends_when_the_follower_first_catches_up() {
          after 4.2s start 2",
     );
 }
+
+#[test]
+fn a_frame_needs_no_band_for_a_record_that_the_consumer_has_not_received() {
+    assert_passes(
+        check_live_screen,
+        "set acks=1
+         set client=java
+         then traffic every 100ms for 6s
+         after 1s blackhole 2
+         then isolate 3
+         then heal 2
+         after 0ms cut-controller 1
+         after 0ms heal-controller 3
+         after 12s freeze 1",
+    );
+}

@@ -265,7 +265,11 @@ impl<'a> Client<'a> {
 
         let mut required = delays.clone();
         if run.scenario.has_traffic() || self.track.rows.is_empty() {
-            let awaited = self.fates.iter().filter(|it| !it.is_unconfirmed);
+            // A frame shows a record's wait only once the client has received it.
+            let is_shown =
+                |it: &Fate| !self.drawn.is_live() || self.received(it).is_some_and(|at| at <= now);
+            let fates = self.fates.iter();
+            let awaited = fates.filter(|it| !it.is_unconfirmed && is_shown(it));
             required.extend(awaited.filter_map(|it| Some((it.sent, it.served?))));
         }
         required.retain(|(from, to)| to.since(*from) >= LONG_WAIT);
