@@ -853,3 +853,15 @@ fn a_frame_needs_no_band_for_a_record_that_the_consumer_has_not_received() {
          after 12s freeze 1",
     );
 }
+
+#[test]
+fn no_choice_of_repairs_is_named_that_a_reassignment_would_spoil() {
+    assert_passes(
+        check_named_repairs,
+        "set client=java
+         after 3.2s reassign 1,2
+         after 9s stop 3
+         after 19s reassign 2,3
+         after 34s kill 2",
+    );
+}

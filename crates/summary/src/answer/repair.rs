@@ -147,6 +147,10 @@ fn is_enough(
     {
         return false;
     }
+    // The first broker to return can complete a reassignment, which removes a working replica.
+    if !some_of.is_empty() && partition.is_reassigning() {
+        return false;
+    }
     if partition.leader.is_some_and(|id| working.contains(id)) {
         return true;
     }
