@@ -15,6 +15,7 @@
 
 mod axes;
 mod client;
+mod describe;
 mod draw;
 mod drawing;
 mod fold;
@@ -30,16 +31,15 @@ mod ribbons;
 mod rows;
 #[cfg(test)]
 mod tests;
+mod tracks;
 mod upcoming;
 mod values;
 mod waits;
 
-use highwater_core::kafka::ids::{BrokerId, Millis};
+use highwater_core::kafka::ids::Millis;
 use highwater_core::scenario::Placement;
+use highwater_i18n::Text;
 use highwater_i18n::arg::millis;
-use highwater_i18n::{Text, say};
-use highwater_summary::Service;
-use highwater_summary::scenes::has_steady_traffic;
 
 use crate::part::Parts;
 use crate::side::Side;
@@ -51,7 +51,7 @@ pub use draw::{Frame, Heights};
 pub use drawing::{ChartDrawing, Track, TrackArea};
 use fold::Fold;
 pub use incidents::IncidentKind;
-use incidents::{LabelledBar, incident_bars};
+use incidents::incident_bars;
 pub use labels::Label;
 pub use lag_track::{Backlog, Follower, Harm, LagTrack};
 pub use lags::{Lag, Lags};
@@ -60,7 +60,7 @@ use passages::Passages;
 pub use periods::Times;
 pub(crate) use ribbons::BROKER_COLOUR_COUNT;
 pub use ribbons::{BrokerState, HwState, Lack, Ribbon, Segment, State, Trouble};
-use upcoming::UpcomingStep;
+pub use tracks::Tracks;
 pub use values::send_at;
 
 /// Up to this many sends, each can have a labelled bar instead of a dot. In a comparison, the run
@@ -151,83 +151,6 @@ impl Scope {
     /// Whether the only duration in a client's track is that of its tile.
     fn repeats_tiles(self, source: &Source<'_>) -> bool {
         self.is_whole_run && source.run.scenario.has_traffic()
-    }
-}
-
-/// The four tracks of one run.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Tracks {
-    name: String,
-    pub brokers: Vec<Ribbon>,
-    pub acks: ClientTrack,
-    pub lag: LagTrack,
-    pub reads: ClientTrack,
-    /// The time up to which the run is drawn.
-    end: Millis,
-    /// The usual time between two sends, if they are steady.
-    interval: Option<Millis>,
-    upcoming: Vec<UpcomingStep>,
-    /// The incidents above a lesson's lanes.
-    incidents: Vec<LabelledBar>,
-    /// The brokers' states and the incidents as phrases, for screen readers.
-    history: Vec<String>,
-}
-
-impl Tracks {
-    fn new(
-        source: &Source<'_>,
-        passages: &Passages,
-        brokers: &[BrokerId],
-        scope: Scope,
-        text: &Text,
-    ) -> Tracks {
-        let timeline = source.timeline;
-        let client = |service| ClientTrack::new(service, source, passages, scope, text);
-        let reads = client(Service::Reads);
-
-        // The brief lag after each send is noise under traffic, but all that a few sends cause.
-        let lags_of = if reads.has_bars() {
-            Lags::exact
-        } else {
-            Lags::levelled
-        };
-        let lags: Vec<Lags> = brokers.iter().map(|id| lags_of(timeline, *id)).collect();
-        let ribbons: Vec<Ribbon> = (0..brokers.len())
-            .map(|index| Ribbon::of_broker(source, brokers[index], index, &lags[index].leo, text))
-            .collect();
-
-        let has_interval = has_steady_traffic(source.run);
-        Tracks {
-            name: source.name.clone(),
-            acks: client(Service::Writes),
-            lag: LagTrack::new(source, &ribbons, lags, reads.has_bars(), scope, text),
-            reads,
-            brokers: ribbons,
-            end: scope.form.now(source),
-            interval: has_interval.then_some(timeline.progress.interval),
-            upcoming: Vec::new(),
-            incidents: Vec::new(),
-            history: Vec::new(),
-        }
-    }
-
-    /// The producer's or the consumer's track.
-    pub fn client(&self, panel: Panel) -> Option<&ClientTrack> {
-        match panel {
-            Panel::Acks => Some(&self.acks),
-            Panel::Lag => None,
-            Panel::Visibility => Some(&self.reads),
-        }
-    }
-
-    /// A track's data as labelled bars. Empty if there are too many sends.
-    fn rows(&self, panel: Panel) -> &[LabelledBar] {
-        self.client(panel).map_or(&self.lag.rows, |it| &it.rows)
-    }
-
-    /// The HW's ribbon, and then the brokers'.
-    fn ribbons(&self) -> impl Iterator<Item = &Ribbon> {
-        [&self.lag.hw].into_iter().chain(&self.brokers)
     }
 }
 
@@ -341,36 +264,6 @@ impl Charts {
         self.runs.get(side.index()).map_or("", |run| &run.name)
     }
 
-    /// Describes `shown`, or else every run, for screen readers: the incidents, and each track's
-    /// facts.
-    pub fn describe(&self, shown: Option<Side>, text: &Text) -> String {
-        self.describe_with(&self.panels, shown, text)
-    }
-
-    /// Like [`Charts::describe`], without the figures that change in every frame of live play.
-    pub fn describe_incidents(&self, shown: Option<Side>, text: &Text) -> String {
-        self.describe_with(&[], shown, text)
-    }
-
-    fn describe_with(&self, panels: &[Panel], shown: Option<Side>, text: &Text) -> String {
-        let describe_run = |side| {
-            let run = self.tracks(side);
-            let summary = |panel: &Panel| {
-                let facts = match run.client(*panel) {
-                    _ if self.form.is_lanes() && self.allows_bars() => run.describe_bars(*panel),
-                    Some(client) => client.describe(),
-                    None => run.lag.describe(),
-                };
-                detail(text, panel.title(text), &facts.join(", "))
-            };
-            let parts = run.history.iter().cloned();
-            let parts: Vec<String> = parts.chain(panels.iter().map(summary)).collect();
-            detail(text, run.name.clone(), &parts.join("; "))
-        };
-        let runs: Vec<String> = self.sides(shown).into_iter().map(describe_run).collect();
-        runs.join("; ")
-    }
-
     /// The runs that a drawing has: `shown`, or else all.
     fn sides(&self, shown: Option<Side>) -> Vec<Side> {
         let all = Side::of_runs(self.runs.len());
@@ -417,14 +310,6 @@ impl Charts {
         let (from, to) = self.range;
         (self.form.is_lanes() || (from..=to).contains(&at)).then(|| self.fraction(at))
     }
-}
-
-/// "Name: details", or the one of them that is not empty.
-fn detail(text: &Text, name: String, details: &str) -> String {
-    if name.is_empty() || details.is_empty() {
-        return name + details;
-    }
-    say!(text, TimelineDetail, a = name, b = details.to_owned())
 }
 
 fn last_end(sources: &[Source<'_>]) -> Millis {

@@ -10,6 +10,7 @@ mod lag;
 mod layout;
 mod outline;
 mod ribbons;
+mod sizes;
 mod text;
 mod time_axis;
 mod upcoming;

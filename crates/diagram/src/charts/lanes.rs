@@ -7,9 +7,9 @@ use serde::{Deserialize, Serialize};
 
 use super::incidents::{IncidentKind, incident_bars};
 use super::passages::Passages;
-use super::{Charts, Form, Scope, Tracks, time_axis};
+use super::{Charts, Form, Scope, time_axis};
 use crate::part::Parts;
-use crate::view::{Panel, Source};
+use crate::view::Source;
 
 /// The timelines, incidents and time range that a lesson step draws.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -44,15 +44,6 @@ impl Lanes {
             run.history = run.incidents.iter().map(|bar| bar.label.clone()).collect();
         }
         charts
-    }
-}
-
-impl Tracks {
-    /// The labels of a lane's bars and outages, for screen readers.
-    pub(super) fn describe_bars(&self, panel: Panel) -> Vec<&str> {
-        let outages = self.client(panel).into_iter().flat_map(|it| &it.outages);
-        let bars = self.rows(panel).iter().chain(outages);
-        bars.map(|bar| bar.label.as_str()).collect()
     }
 }
 

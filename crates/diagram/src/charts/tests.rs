@@ -6,6 +6,7 @@ mod layout;
 mod live;
 mod upcoming;
 
+use highwater_core::kafka::ids::BrokerId;
 use highwater_core::scenario::parse;
 use highwater_core::sim::{self, Instant, Run};
 use highwater_summary::Analysis;

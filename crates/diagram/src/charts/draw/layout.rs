@@ -9,7 +9,8 @@
 
 use std::ops::{Range, RangeInclusive};
 
-use super::text::{LINE_HEIGHT, Style};
+use super::sizes::{LANES, LEAST, LEAST_ROW, NATURAL, Sizes};
+use super::text::Style;
 use super::{Frame, Heights};
 use crate::charts::client::Rank;
 use crate::charts::drawing::{Track, TrackArea};
@@ -41,69 +42,6 @@ pub(super) const BAR_PADDING: i32 = 2;
 pub(super) const INCIDENT_HEIGHT: i32 = 21;
 /// The height of the time axis with its labels.
 pub(super) const AXIS_HEIGHT: i32 = 22;
-
-/// The heights of the parts.
-#[derive(Clone, Copy)]
-pub(super) struct Sizes {
-    pub ribbon: i32,
-    /// A row of bars, or zero if the tracks have none.
-    pub row: i32,
-    /// A client's track of dots.
-    pub client: i32,
-    /// The plot of the lags, or zero if there is no room for it.
-    pub plot: i32,
-    /// The distance between two tracks.
-    pub gap: i32,
-    /// The line that explains abbreviations, or zero.
-    pub terms: i32,
-}
-
-const LEAST: Sizes = Sizes {
-    ribbon: 15,
-    row: 0,
-    // Room for one fact below the title.
-    client: 11 + LINE_HEIGHT,
-    plot: 26,
-    gap: 4,
-    terms: 0,
-};
-const LEAST_ROW: i32 = 17;
-const NATURAL: Sizes = Sizes {
-    ribbon: 18,
-    row: 21,
-    client: 40,
-    plot: 72,
-    gap: 8,
-    terms: LINE_HEIGHT + 2,
-};
-const LANES: Sizes = Sizes {
-    client: 45,
-    plot: 40,
-    gap: 14,
-    terms: 0,
-    ..NATURAL
-};
-
-/// One of the [`Sizes`].
-type Part = fn(&mut Sizes) -> &mut i32;
-
-/// The parts in the order in which they get spare height, each up to a limit.
-const GROWTH: [(Part, i32); 11] = [
-    (|it| &mut it.row, NATURAL.row),
-    (|it| &mut it.plot, 40),
-    (|it| &mut it.client, NATURAL.client),
-    (|it| &mut it.gap, NATURAL.gap),
-    (|it| &mut it.ribbon, NATURAL.ribbon),
-    // A plot is mostly empty in a healthy run, so from here on the other tracks share the rest.
-    (|it| &mut it.plot, 124),
-    (|it| &mut it.ribbon, 30),
-    (|it| &mut it.row, 30),
-    (|it| &mut it.client, 120),
-    (|it| &mut it.gap, 40),
-    (|it| &mut it.plot, *WIDTHS.end() as i32),
-];
-/// The line of terms is added before this step of [`GROWTH`], if it fits.
-const TERMS_STEP: usize = 3;
 
 pub(super) struct Layout<'a> {
     pub charts: &'a Charts,
@@ -246,30 +184,14 @@ impl<'a> Layout<'a> {
             row: LEAST_ROW,
             ..LEAST
         };
-        let mut sizes = if self.allows_bars() && spare(with_bars) >= 0 {
+        let least = if self.allows_bars() && spare(with_bars) >= 0 {
             with_bars
         } else if spare(LEAST) >= 0 {
             LEAST
         } else {
             Sizes { plot: 0, ..LEAST }
         };
-
-        for (step, (part, most)) in GROWTH.into_iter().enumerate() {
-            if step == TERMS_STEP && self.needs_terms() && spare(sizes) >= NATURAL.terms {
-                sizes.terms = NATURAL.terms;
-            }
-
-            // One px more for a part costs as many as the drawing has such parts.
-            let mut grown = sizes;
-            *part(&mut grown) += 1;
-            let room = spare(sizes).max(0);
-            let affordable = room.checked_div(spare(sizes) - spare(grown)).unwrap_or(0);
-            let size = part(&mut sizes);
-            if *size > 0 {
-                *size = most.min(*size + affordable);
-            }
-        }
-        sizes
+        least.grown(&spare, self.needs_terms())
     }
 
     /// Frames of live play share their layout, so they always keep the line for the terms.
