@@ -135,7 +135,7 @@ test("Share makes a figure that readers can break, if its script has traffic", a
   await openBuilder(page, TRAFFIC);
   await dialog.getByLabel("Readers can break it").check();
   await expect(dialog.getByRole("textbox", { name: "Snippet" })).toHaveValue(/buttons="crash,pause"/);
-  expect(await snippetOf(dialog)).toContain('height="620,1040"');
+  expect(await snippetOf(dialog)).toContain('height="580,690"');
   expect(await shiftOfLateLoad(page, site, await snippetOf(dialog))).toBeLessThan(0.005);
   await expect(widget(page).getByRole("radiogroup")).toHaveCount(4);
   await expect(widget(page).getByRole("group", { name: "Timelines" }).getByRole("slider")).toHaveAccessibleName(/Producer acks.*Follower HW lag.*Consumer visibility/);
@@ -148,11 +148,13 @@ test("Share measures the charts of a figure that readers can break", async ({ pa
   const dialog = await openBuilder(page, TRAFFIC);
   await dialog.getByLabel("Readers can break it").check();
   const snippet = dialog.getByRole("textbox", { name: "Snippet" });
-  await expect(snippet).toHaveValue(/height="620,1040"/);
+  await expect(snippet).toHaveValue(/height="580,690"/);
 
   await dialog.getByText("More", { exact: true }).click();
   await dialog.getByLabel("Follower HW lag").uncheck();
-  await expect(snippet).toHaveValue(/height="620,9[34]0"/);
+  await expect(snippet).toHaveValue(/show="acks,visibility".*height="480,580"/);
+  await dialog.getByRole("checkbox", { name: "Cluster", exact: true }).check();
+  await expect(snippet).toHaveValue(/show="acks,visibility,cluster".*height="7\d0,[89]\d0"/);
 });
 
 test("an experiment loads below the last step, and Show me solves it @phone", async ({ page, clock }) => {

@@ -12,25 +12,25 @@ const COLUMN = { filler: 0, style: "body { max-width: 700px }" };
 const WORDS = {
   en: {
     broker: "Broker", stall: "Stall", crash: "Crash", pause: "Pause", skip: "Skip to the end", reset: "Reset", full: "Full verdict", logs: "Show the logs",
-    verdict: "Verdict", playback: "Playback", hint: "Hint", lost: /^\d+ records lost$/, phone: 660,
+    verdict: "Verdict", playback: "Playback", hint: "Hint", lost: /^\d+ records lost$/, screen: 664,
   },
   ko: {
     broker: "브로커", stall: "복제 중단", crash: "강제 종료", pause: "일시 중지", skip: "끝으로 건너뛰기", reset: "초기화", full: "판정 전체 보기", logs: "로그 보기",
-    verdict: "판정", playback: "재생 제어", hint: "힌트", lost: /^레코드 \d+개 유실$/, phone: 700,
+    verdict: "판정", playback: "재생 제어", hint: "힌트", lost: /^레코드 \d+개 유실$/, screen: 700,
   },
   zh: {
     broker: "broker", stall: "停止拉取", crash: "崩溃", pause: "暂停", skip: "跳到结尾", reset: "重置", full: "完整结论", logs: "显示日志",
-    verdict: "结论", playback: "播放控制", hint: "提示", lost: /^\d+ 条消息丢失$/, phone: 700,
+    verdict: "结论", playback: "播放控制", hint: "提示", lost: /^\d+ 条消息丢失$/, screen: 700,
   },
 };
 
 const button = (within: Locator | FrameLocator, name: string) => within.getByRole("button", { name, exact: true });
 
 for (const [lang, words] of Object.entries(WORDS)) {
-  for (const [width, reserved, tag] of [[1366, 640, ""], [390, words.phone, " @mobile"]] as const) {
+  for (const [width, screen, reserved, tag] of [[1366, 650, 580, ""], [390, words.screen, 690, " @mobile"]] as const) {
     test(`a reader follows the hints on a screen ${width} px wide, in ${lang}, and nothing moves${tag}`, async ({ page, clock, site }) => {
-      await page.setViewportSize({ width, height: reserved + 4 });
-      const snippet = site.lab(`${FIGURE} height="640,${words.phone}" lang="${lang}" style="display:block;min-height:${reserved}px"`, TRAFFIC);
+      await page.setViewportSize({ width, height: screen });
+      const snippet = site.lab(`${FIGURE} height="580,690" lang="${lang}" style="display:block;min-height:${reserved}px"`, TRAFFIC);
       await shiftOfLateLoad(page, site, site.script + snippet);
       await page.locator("highwater-lab").evaluate((figure) => figure.scrollIntoView());
       const scrolled = await page.evaluate(() => scrollY);
@@ -115,10 +115,10 @@ const LONG_INCIDENT =
   "?script=set_client=java_acks=1_elr=off~0_traffic_every_500ms_for_60s~3000_kill_2~6000_kill_3~18000_kill_1~30000_start_2~45000_start_1&v=1";
 
 for (const lang of Object.keys(WORDS)) {
-  for (const [width, reserved, tag] of [[1366, 640, ""], [390, 700, " @mobile"]] as const) {
+  for (const [width, reserved, tag] of [[1366, 580, ""], [390, 690, " @mobile"]] as const) {
     test(`no text of a long incident is cut at ${width} px, in ${lang}${tag}`, async ({ page, site }) => {
       await page.setViewportSize({ width, height: 650 });
-      await site.visit(site.lab(`${FIGURE} height="640,700"`, LONG_INCIDENT), { lang, ...COLUMN });
+      await site.visit(site.lab(`${FIGURE} height="580,690"`, LONG_INCIDENT), { lang, ...COLUMN });
       await fits(page);
       const inside = widget(page);
       await inside.getByRole("radiogroup", { name: /unclean/i }).getByRole("radio").last().check();

@@ -13,8 +13,8 @@ use highwater_diagram::story;
 use highwater_i18n::answer::{Part, PartText, Severity};
 use highwater_i18n::impact::duration;
 use highwater_i18n::{Arg, Text, say};
-use highwater_summary::scenes::{Opening, Scene};
 use highwater_summary::History;
+use highwater_summary::scenes::{Opening, Scene};
 
 use super::RunResult;
 pub use cause::{Ending, PresentCause};
