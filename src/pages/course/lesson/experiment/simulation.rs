@@ -72,7 +72,7 @@ pub fn ExperimentScreen(
     }
 }
 
-/// The figure that fits the height which a lesson's snippet reserves.
+/// The figure of an embedded lesson. It always has the logs, which a task may refer to.
 #[component]
 pub fn ExperimentFigure(task: Task) -> impl IntoView {
     let (lab, original) = start(task);
@@ -85,7 +85,9 @@ pub fn ExperimentFigure(task: Task) -> impl IntoView {
 
     view! {
         <Provider value=lab>
-            <RunningCluster original buttons toggles parts><SolutionAndLabLink task /></RunningCluster>
+            <RunningCluster original buttons toggles parts has_logs=true>
+                <SolutionAndLabLink task />
+            </RunningCluster>
         </Provider>
     }
 }
