@@ -110,6 +110,12 @@ impl History {
         longest_open(&self.of(service).waits, now).filter(|time| *time >= LONG_WAIT)
     }
 
+    /// Whether a record is in a long wait for its ack or to become readable.
+    pub fn has_waiting_record(&self, now: Millis) -> bool {
+        let mut waits = self.writes.waits.iter().chain(&self.reads.waits);
+        waits.any(|wait| wait.contains(now))
+    }
+
     /// The latest outage that has ended by `now`.
     pub fn last_outage(&self, service: Service, now: Millis) -> Option<Period> {
         let mut outages = self.of(service).outages.iter().copied();

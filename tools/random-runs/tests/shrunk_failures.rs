@@ -865,3 +865,27 @@ fn no_choice_of_repairs_is_named_that_a_reassignment_would_spoil() {
          after 34s kill 2",
     );
 }
+
+#[test]
+fn without_a_leader_a_repair_includes_the_links_to_every_replica() {
+    assert_passes(
+        check_named_repairs,
+        "set client=java
+         after 12s kill 1
+         after 1s isolate 2
+         after 0ms kill-controller
+         after 12s heal 1",
+    );
+}
+
+#[test]
+fn no_lag_limit_is_named_for_a_stalled_follower_that_has_the_whole_log() {
+    assert_passes(
+        check_present_causes,
+        "then kill 3
+         after 479ms pause-fetch 2
+         after 9.199s release-alter-partition 1
+         after 2.847s start 2
+         after 176ms produce transactional",
+    );
+}

@@ -166,12 +166,14 @@ fn is_enough(
     has_candidate && !replicas().any(has_latent_fault)
 }
 
-/// The cut or held links that `broker` needs in order to replicate.
+/// The cut or held links that `broker` needs in order to replicate. Without a working leader, any
+/// replica can be the next one.
 fn blocked_links(status: &ClusterStatus, broker: BrokerId) -> Vec<(BrokerId, Node)> {
     let leader = status.partition.leader.filter(|id| !status.is_away(*id));
     let replicas = status.partition.replicas.iter().copied();
-    let needed =
-        replicas.filter(|id| Some(*id) == leader || status.is_cut_off_from_cluster(broker));
+    let needed = replicas.filter(|id| {
+        leader.is_none_or(|leader| leader == *id) || status.is_cut_off_from_cluster(broker)
+    });
     needed
         .map(Node::Broker)
         .chain([Node::Controller])

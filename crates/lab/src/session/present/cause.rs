@@ -75,9 +75,13 @@ impl PresentCause {
         };
 
         let status = result.index().at(now);
+        // A follower that has the whole log stays in the ISR, however long ago it fetched.
+        let is_due = |ending: &Ending| {
+            !matches!(ending, Ending::LagLimit(_)) || result.history().has_waiting_record(now)
+        };
         let cause = |(traffic, reason): (Traffic, &WaitReason)| PresentCause {
             traffic,
-            ending: Ending::of(reason, status, settings),
+            ending: Ending::of(reason, status, settings).filter(is_due),
             reason: reason.clone(),
         };
         causes.into_iter().map(cause).collect()
