@@ -43,7 +43,7 @@ pub fn BrokerButtons(buttons: Buttons, charts: Memo<Arc<Charts>>) -> impl IntoVi
         let slot = |button| view! { <Slot button buttons broker snapshot /> };
         view! {
             <div role="group" aria-label=name.clone() style=format!("--slots:{}", buttons.slots().count())>
-                <b class=format!("rec-broker-{}", colour + 1)>{name.clone()}</b>
+                <b class=format!("chart-broker rec-broker-{}", colour + 1)>{name.clone()}</b>
                 {buttons.slots().map(slot).collect_view()}
             </div>
         }

@@ -100,7 +100,7 @@ impl ChartWriter<'_> {
         };
         let mut top = area.y.start + BAR_PADDING;
         let mut lines = Vec::new();
-        if self.layout.has_caption_row(panel) {
+        for _ in 0..self.layout.caption_rows(panel) {
             lines.push(baseline(&(top..top + self.layout.sizes.row)));
             top += self.layout.sizes.row;
         }

@@ -11,7 +11,7 @@ use std::ops::{Range, RangeInclusive};
 
 use super::sizes::{LANES, LEAST, LEAST_ROW, NATURAL, Sizes};
 use super::text::Style;
-use super::{Frame, Heights};
+use super::{Frame, Heights, length};
 use crate::charts::client::Rank;
 use crate::charts::drawing::{Track, TrackArea};
 use crate::charts::{Charts, Ribbon};
@@ -275,7 +275,7 @@ impl<'a> Layout<'a> {
         };
 
         let rows = runs.iter().map(|run| run.rows(panel).len()).max();
-        let rows = rows.unwrap_or(0) as i32 + i32::from(self.has_caption_row(panel));
+        let rows = rows.unwrap_or(0) as i32 + self.caption_rows(panel);
         let bars = rows * sizes.row + 2 * BAR_PADDING;
         match (panel, sizes.row > 0) {
             (Panel::Lag, true) if self.charts.form.is_lanes() => bars,
@@ -286,18 +286,22 @@ impl<'a> Layout<'a> {
         }
     }
 
-    /// Whether a client's bars have a row above them, for captions that its heading cannot hold.
-    pub fn has_caption_row(&self, panel: Panel) -> bool {
-        let words = &self.charts.words;
-        self.charts.runs.iter().any(|run| {
+    /// The rows above a client's bars, for the captions that its heading cannot hold.
+    pub fn caption_rows(&self, panel: Panel) -> i32 {
+        let rows = self.charts.runs.iter().map(|run| {
             let captions = run.client(panel).into_iter().flat_map(|it| &it.captions);
             let required = captions.filter(|it| it.rank == Rank::Required && !it.is_prompt);
             let needed: i32 = required
-                .map(|it| Style::FACT.width(&it.wordings[0]) + SPACE)
+                .map(|it| Style::FACT.width(&it.wordings[0]) + 2 * SPACE)
                 .sum();
-            let heading = words.heading_width(panel) + needed;
-            needed > 0 && !(self.charts.form.is_lanes() && heading <= self.width)
-        })
+            let heading = self.charts.words.heading_width(panel) + needed;
+            if needed == 0 || (self.charts.form.is_lanes() && heading <= self.width) {
+                0
+            } else {
+                1 + i32::from(needed > length(&self.axis))
+            }
+        });
+        rows.max().unwrap_or(0)
     }
 
     fn incidents_height(&self) -> i32 {

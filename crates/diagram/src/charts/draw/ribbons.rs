@@ -138,7 +138,8 @@ impl<'a> ChartWriter<'a> {
             }
 
             let mut end = self.x(segment.to);
-            if must_show {
+            // A run that has only just begun has its ribbons too.
+            if must_show || (placed.is_empty() && next.is_none()) {
                 end = end.max(reached + MIN_SEGMENT_WIDTH);
             }
             let fill = segment.state.fill();

@@ -180,13 +180,13 @@ fn labels_do_not_move_from_frame_to_frame() {
             .collect()
     };
 
-    // Healthy traffic, no leader, and a lag that grows.
-    for start in [2_700, 21_500, 28_000] {
-        let first = places(start);
-        for ms in (start..start + 1_200).step_by(100) {
-            let later = places(ms);
-            assert!(first.iter().all(|it| later.contains(it)), "{ms} ms");
-        }
+    // Healthy traffic, no leader, and a lag that grows. In that, the room for "leader (unclean)"
+    // moves the loss after it, once.
+    for (start, expected) in [(2_700, 0), (21_500, 0), (28_000, 1)] {
+        let frames: Vec<_> = (start..start + 1_200).step_by(100).map(places).collect();
+        let pairs = frames.array_windows();
+        let moved = pairs.flat_map(|[first, next]| first.iter().filter(|it| !next.contains(it)));
+        assert_eq!(moved.count(), expected, "{start} ms");
     }
 }
 
