@@ -111,7 +111,11 @@ fn a_flip_has_its_reply_until_the_next_click() {
     assert_eq!(reply(&session), "");
 
     session.apply(set("acks", "all"));
-    assert!(reply(&session).contains(" 9 "), "{}", reply(&session));
+    assert_eq!(
+        reply(&session),
+        "With acks=all, the unreplicated records had no ack yet, so the producer retried them. \
+         Nothing is lost, but writes stop for 12.8 s instead of 7.8 s."
+    );
 
     for command in [
         Command::Act(Action::Kill(BrokerId(3))),
@@ -137,10 +141,10 @@ fn the_reply_follows_traffic_that_extends_itself() {
 
     let text = Text::english();
     let tile = Present::new(&text, unflipped.result(), unflipped.playhead()).tile(Part::Data);
-    let lost = tile.value.strip_suffix(" records lost").unwrap();
+    assert_eq!(tile.value, "6 records lost");
+    let reply = reply(&flipped);
     assert!(
-        reply(&flipped).contains(&format!(" {lost} ")),
-        "{lost}: {}",
-        reply(&flipped)
+        reply.ends_with("Nothing is lost, but writes have been stopped for 32 s."),
+        "{reply}"
     );
 }

@@ -103,10 +103,11 @@ fn it_opens_after_some_sends_but_before_the_first_fault() {
 }
 
 #[test]
-fn it_shows_the_cluster_and_by_default_the_acks_chart() {
+fn by_default_it_shows_the_acks_chart_and_the_cluster() {
     for (show, expected) in [
         ("", "acks cluster"),
-        ("&show=lag", "lag cluster"),
+        ("&show=lag", "lag"),
+        ("&show=lag,cluster", "lag cluster"),
         ("&show=messages", "acks cluster"),
     ] {
         let parts = open(&format!("buttons=crash{show}")).1.figure.parts;

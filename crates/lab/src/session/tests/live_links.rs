@@ -117,7 +117,7 @@ fn an_opened_link_has_the_flip_and_plays_on_or_skips_to_the_whole_run() {
     let mut session = incident("was.acks=1&at=20000&live=on");
     let reply = session.flip_reply(&Text::english()).join(" ");
     assert!(
-        reply.starts_with("With acks=all") && reply.contains(" 7 "),
+        reply.starts_with("With acks=all") && reply.contains("Nothing is lost"),
         "{reply}"
     );
     assert!(

@@ -197,10 +197,11 @@ fn one_invalid_setting_rejects_the_message() {
 
 #[test]
 fn a_setting_that_breaks_the_script_rejects_the_message() {
-    let (session, _) = open("?script=start_leader=1_isr=1_elr=2~produce&v=1");
+    let (session, _) = open("?scenario=four-toggles-traffic");
     let accepts = |text: &str| session.can_apply_host_requests(&message(text).expect(text));
     assert!(accepts("highwater:1?acks=1"));
-    assert!(!accepts("highwater:1?elr=off"));
+    // Traffic needs cached metadata.
+    assert!(!accepts("highwater:1?producer.metadata=fresh"));
 }
 
 #[test]
