@@ -176,8 +176,8 @@ for (const language of ["en", "ko", "zh"]) {
     await page.locator("highwater-lab").evaluate((figure) => figure.scrollIntoView());
     await fits(page);
 
-    const controls = await widget(page).locator(".player-toggle, .cl-actions .btn").all();
-    expect(controls).toHaveLength(6);
+    const controls = await widget(page).locator(".player-toggle, .chart-buttons .btn").all();
+    expect(controls).toHaveLength(7);
     for (const control of controls) await expect(control).toBeInViewport({ ratio: 0.99 });
   });
 }

@@ -135,7 +135,7 @@ test("Share makes a figure that readers can break, if its script has traffic", a
   await openBuilder(page, TRAFFIC);
   await dialog.getByLabel("Readers can break it").check();
   await expect(dialog.getByRole("textbox", { name: "Snippet" })).toHaveValue(/buttons="crash,pause"/);
-  expect(await snippetOf(dialog)).toContain('height="580,690"');
+  expect(await snippetOf(dialog)).toContain('height="580,700"');
   expect(await shiftOfLateLoad(page, site, await snippetOf(dialog))).toBeLessThan(0.005);
   await expect(widget(page).getByRole("radiogroup")).toHaveCount(4);
   await expect(widget(page).getByRole("group", { name: "Timelines" }).getByRole("slider")).toHaveAccessibleName(/Producer acks.*Follower HW lag.*Consumer visibility/);
@@ -148,7 +148,7 @@ test("Share measures the charts of a figure that readers can break", async ({ pa
   const dialog = await openBuilder(page, TRAFFIC);
   await dialog.getByLabel("Readers can break it").check();
   const snippet = dialog.getByRole("textbox", { name: "Snippet" });
-  await expect(snippet).toHaveValue(/height="580,690"/);
+  await expect(snippet).toHaveValue(/height="580,700"/);
 
   await dialog.getByText("More", { exact: true }).click();
   await dialog.getByLabel("Follower HW lag").uncheck();

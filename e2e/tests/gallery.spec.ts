@@ -119,7 +119,7 @@ test("a figure that was hidden reserves the height for its column", async ({ pag
   await page.route("**/widget-*.wasm", () => {});
   await open(page, GALLERY);
   await grid(page).getByRole("link", { name: "Break a running cluster" }).click();
-  await expect(page.locator("#break-it highwater-lab")).toHaveJSProperty("offsetHeight", 640);
+  await expect(page.locator("#break-it highwater-lab")).toHaveJSProperty("offsetHeight", 580);
 });
 
 test.describe("without scripts", () => {

@@ -19,10 +19,16 @@ const NODES = ["Producer", "Broker 1", "Broker 2", "Broker 3", "Consumer"];
 
 /** The clock, the tiles, the reason and the records of each node, which a widget and the lab have alike. */
 async function present(scope: Scope) {
-  const words = (tiles: Locator) => tiles.locator("dt, dd:not(.answer-before)").allTextContents();
+  const words = (tiles: Locator) => tiles.locator("dt, dd").allTextContents();
+  const behindMore = async () => {
+    await button(scope, "More").click();
+    const tiles = await words(scope.locator(".running > .verdict"));
+    await button(scope, "Show less").click();
+    return tiles;
+  };
   return {
     time: await time(scope).textContent(),
-    tiles: await ("goto" in scope ? withFullVerdict(scope, words) : words(answer(scope))),
+    tiles: await ("goto" in scope ? withFullVerdict(scope, words) : behindMore()),
     reason: (await presentCause(scope).textContent())?.replace(/\s/g, ""),
     records: await Promise.all(NODES.map((name) => row(scope, name).getByRole("img").getAttribute("aria-label"))),
   };

@@ -94,7 +94,7 @@ test("the snippet of 7b64aeda keeps its heading, its buttons and its heights @ph
   await expect(inside.getByText("亲手弄坏一个集群")).toBeVisible();
   await expect(inside.getByRole("radiogroup")).toHaveCount(4);
   await expect(inside.getByRole("button", { name: "崩溃", exact: true })).toHaveCount(3);
-  await expect(inside.getByRole("button", { name: "停止拉取", exact: true })).toHaveCount(2);
+  await expect(inside.getByRole("button", { name: "停止拉取", exact: true, disabled: false })).toHaveCount(2);
   expect(await height(page)).toBe(isMobile ? 900 : 640);
 });
 
