@@ -1,22 +1,20 @@
 //! Formats a run's [`Answer`], its four-part summary (Data, Copies, Writes and Reads), as
 //! translated text.
 
+mod cause;
+
 use highwater_core::kafka::ids::{BrokerSet, Millis};
 use highwater_summary::answer::{Availability, Data, FrozenHw, Keepers, ReadsAtEnd};
 use highwater_summary::logs::LogDifference;
 pub use highwater_summary::{Answer, AnswerJson, Part, Severity, Timeout};
-use highwater_summary::{
-    ClientDelay, DelayKind, Finding, OutageFinding, SendFailure, Service, ServiceOutage,
-};
+use highwater_summary::{ClientDelay, DelayKind, SendFailure, Service};
+
+pub use cause::*;
 
 use crate::arg::{Arg, broker_list, list};
-use crate::headline::{cause_clause, gist, sentence};
 use crate::impact::{blocker, duration};
 use crate::keys::slot;
 use crate::{Key, Text, say};
-
-/// The room for a cause beside its result, in any language.
-pub const MAX_SHORT_SENTENCES: usize = 2;
 
 /// One line of a run's summary (Data, Copies, Writes or Reads) as translated text.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -173,64 +171,6 @@ pub fn format_grid_line(text: &Text, answer: &Answer, of: Part) -> String {
         Part::Writes if is_uninterrupted(answer.writes) => String::new(),
         _ => say!(text, AnswerLine, name = words.name, value = words.value),
     }
-}
-
-/// Explains each harm that the answer reports. Empty if there is nothing to explain.
-pub fn explain_cause(text: &Text, answer: &Answer) -> String {
-    text.sentences(answer.reasons.iter().map(|found| sentence(text, found)))
-}
-
-/// The part of [`explain_cause`] that a page or a picture shows under the tiles: the worst problem's
-/// cause, in two sentences at most.
-pub fn short_cause(text: &Text, answer: &Answer) -> String {
-    text.sentences(main_sentences(text, answer))
-}
-
-/// The cause of the worst problem in one statement, which is never cut short.
-pub fn main_statement(text: &Text, answer: &Answer) -> Option<String> {
-    let mut findings = answer.main_reasons.iter().map(|it| &answer.reasons[*it]);
-    Some(gist(text, findings.find(|it| explains(it))?))
-}
-
-/// A list of faults explains nothing by itself, so it gives way to a finding that does.
-fn explains(finding: &Finding) -> bool {
-    !matches!(finding, Finding::Outage(OutageFinding::Faults(_)))
-}
-
-/// The sentences of [`short_cause`], in the order of [`explain_cause`].
-pub fn main_sentences(text: &Text, answer: &Answer) -> Vec<String> {
-    let mut sentences = Vec::new();
-    for &index in &answer.main_reasons {
-        let finding = &answer.reasons[index];
-        if finding.is_lack_of_controller() {
-            sentences.truncate(MAX_SHORT_SENTENCES - 1);
-        }
-        let words = sentence(text, finding);
-        sentences.extend(split_sentences(&words).map(|it| (index, it.trim_end().to_owned())));
-    }
-
-    let mut findings = sentences.iter().map(|(index, _)| &answer.reasons[*index]);
-    let Some(first) = findings.position(explains) else {
-        return Vec::new();
-    };
-    sentences.drain(first.min(MAX_SHORT_SENTENCES - 1)..first);
-
-    sentences.truncate(MAX_SHORT_SENTENCES);
-    sentences.sort_by_cached_key(|(index, _)| *index);
-    sentences.into_iter().map(|(_, words)| words).collect()
-}
-
-/// Splits a cause in any language. Each sentence keeps the space after it.
-pub fn split_sentences(words: &str) -> impl Iterator<Item = &str> {
-    words
-        .split_inclusive(". ")
-        .flat_map(|part| part.split_inclusive('。'))
-}
-
-/// Describes an outage's main cause with [`cause_clause`]. `None` if the outage has no recorded
-/// cause.
-pub fn describe_outage_cause(text: &Text, outage: &ServiceOutage) -> Option<String> {
-    outage.causes.first().map(|cause| cause_clause(text, cause))
 }
 
 /// Formats the answer's Data, Copies, Writes and Reads, one per line, then a line with the cause if
