@@ -13,7 +13,7 @@ use leptos::prelude::*;
 use self::full::Findings;
 use self::tiles::AnswerTiles;
 use super::live::{CauseOfRun, PresentCause, use_causes};
-use super::remark::{SettingChangeRemark, UndoFlip};
+use super::remark::{NoEffectRemark, UndoFlip};
 use crate::i18n::use_text;
 use crate::store::use_lab;
 
@@ -40,7 +40,7 @@ pub fn Verdict() -> impl IntoView {
                 <AnswerTiles />
                 <Show when=move || !lab.is_live.get() fallback=PresentCause>
                     <Explanation progress />
-                    <SettingChangeRemark />
+                    <NoEffectRemark />
                 </Show>
             </Show>
         </div>

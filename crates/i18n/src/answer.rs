@@ -4,8 +4,9 @@
 mod cause;
 
 use highwater_core::kafka::ids::{BrokerSet, Millis};
-use highwater_summary::answer::{Availability, Data, FrozenHw, Keepers, ReadsAtEnd};
+use highwater_summary::answer::{Availability, Data, FrozenHw, Keepers, Period};
 use highwater_summary::logs::LogDifference;
+use highwater_summary::results::Interruption;
 pub use highwater_summary::{Answer, AnswerJson, Part, Severity, Timeout};
 use highwater_summary::{ClientDelay, DelayKind, SendFailure, Service};
 
@@ -378,10 +379,8 @@ fn is_uninterrupted(of: Availability) -> bool {
 }
 
 fn describe_writes(text: &Text, answer: &Answer) -> ValueAndNotes {
-    let (value, mut notes) = match answer.client_delay(Service::Writes) {
-        Some(delay) => describe_under_traffic(text, delay, answer.writes),
-        None => describe_availability(text, answer, answer.writes, &ACK_WAIT),
-    };
+    let interruption = answer.interruption(Service::Writes);
+    let (value, mut notes) = describe_interruption(text, answer, Service::Writes, interruption);
     match describe_failed_sends(text, answer) {
         Some(failed) if has_failures_without_delay(answer) => {
             let note = (!answer.hit_limit).then(|| say!(text, AnswerButNoOutage));
@@ -395,37 +394,17 @@ fn describe_writes(text: &Text, answer: &Answer) -> ValueAndNotes {
 }
 
 fn describe_reads(text: &Text, answer: &Answer) -> ValueAndNotes {
-    let reads = answer.reads_since_send();
-    if let Some(ReadsAtEnd::FrozenHw(FrozenHw { in_sync: n, min })) = answer.reads_at_end() {
-        let mut notes = vec![say!(text, AnswerTooFewInSync, n, min)];
-        notes.extend(describe_past_outages(text, reads));
-        return (say!(text, AnswerNothingNewReadable), notes);
-    }
+    let interruption = answer.interruption(Service::Reads);
+    let (value, mut notes) = describe_interruption(text, answer, Service::Reads, interruption);
 
-    if let Some(delay) = answer.client_delay(Service::Reads) {
-        return describe_under_traffic(text, delay, reads);
-    }
-
-    let is_dropped = reads.longest_wait.is_some() && reads.longest_wait == answer.dropped_wait;
-    let messages = if is_dropped {
-        &DROPPED_WAIT
-    } else {
-        &READ_WAIT
-    };
-    let (value, mut notes) = describe_availability(text, answer, reads, messages);
-
-    if let Some(pause) = answer.lasting_read_pause() {
-        let at = duration(pause.period.start);
-        let notes = if answer.has_traffic {
-            describe_outage_ahead(text, reads).into_iter().collect()
-        } else {
-            let lesser = (reads.delay() > Millis(0)).then_some(value);
-            lesser.into_iter().chain(notes).collect()
-        };
-        return (say!(text, AnswerNothingNewSince, at), notes);
-    }
-
-    if let Some(pause) = answer.read_pause.filter(|_| !answer.has_traffic) {
+    let is_about_pause = matches!(
+        interruption,
+        Interruption::FrozenHw(_) | Interruption::NothingNewSince(_)
+    );
+    if let Some(pause) = answer.read_pause
+        && !answer.has_traffic
+        && !is_about_pause
+    {
         let time = duration(pause.period.length());
         let gap = say!(text, AnswerNothingNewFor, time);
         let min_isr = pause
@@ -433,6 +412,60 @@ fn describe_reads(text: &Text, answer: &Answer) -> ValueAndNotes {
             .then(|| say!(text, AnswerCountingMinIsr));
         notes.push(text.join(Key::AnswerNotes, &mut [gap].into_iter().chain(min_isr)));
     }
+    (value, notes)
+}
+
+/// Words `interruption` as the value of a tile. The notes have the client's other trouble.
+fn describe_interruption(
+    text: &Text,
+    answer: &Answer,
+    service: Service,
+    interruption: Interruption,
+) -> ValueAndNotes {
+    let of = answer.shown_availability(service);
+    let (value, mut notes) = match interruption {
+        Interruption::None if !answer.hit_limit => (say!(text, AnswerNeverStopped), Vec::new()),
+        Interruption::None | Interruption::Ahead(None) => {
+            return (say!(text, AnswerNotStoppedYet), Vec::new());
+        }
+        Interruption::Ended(delay) | Interruption::Ahead(Some(delay)) => {
+            if answer.client_delay(service).is_some() {
+                describe_under_traffic(text, delay, of)
+            } else {
+                describe_without_traffic(text, delay, of, wait_messages(answer, service))
+            }
+        }
+        Interruption::Stopped(_) | Interruption::StoppedSince(_) => {
+            let outlook = describe_outlook(text, of);
+            (
+                say!(text, AnswerStillStopped),
+                outlook.into_iter().collect(),
+            )
+        }
+        Interruption::Waiting => {
+            let ends = of
+                .ends_by_itself
+                .then(|| say!(text, AnswerWaitEndsByItself));
+            let notes = ends.into_iter().chain(describe_past_outages(text, of));
+            let pending = wait_messages(answer, service).pending;
+            (text.fill(pending, &[]), notes.collect())
+        }
+        Interruption::FrozenHw(FrozenHw { in_sync: n, min }) => {
+            let mut notes = vec![say!(text, AnswerTooFewInSync, n, min)];
+            notes.extend(describe_past_outages(text, of));
+            return (say!(text, AnswerNothingNewReadable), notes);
+        }
+        Interruption::NothingNewSince(at) => {
+            let value = say!(text, AnswerNothingNewSince, at = duration(at));
+            if !answer.has_traffic && of.delay() > Millis(0) {
+                let (lesser, notes) =
+                    describe_interruption(text, answer, service, of.interruption(service));
+                return (value, [lesser].into_iter().chain(notes).collect());
+            }
+            (value, Vec::new())
+        }
+    };
+    notes.extend(of.has_outage_ahead().then(|| say!(text, AnswerOutageAhead)));
     (value, notes)
 }
 
@@ -462,14 +495,9 @@ fn describe_under_traffic(text: &Text, delay: ClientDelay, of: Availability) -> 
         (delay.kind == DelayKind::Unavailable).then(|| say!(text, AnswerNothingSentThen)),
         outages,
         (delay.is_wait() && of.is_wait_unbatched).then(|| say!(text, AnswerRealBatching)),
-        describe_outage_ahead(text, of),
     ];
     let notes = notes.into_iter().flatten().collect();
     (describe_delay(text, delay), notes)
-}
-
-fn describe_outage_ahead(text: &Text, of: Availability) -> Option<String> {
-    of.has_outage_ahead().then(|| say!(text, AnswerOutageAhead))
 }
 
 /// The messages for a record that waited longer than any outage lasted.
@@ -505,73 +533,47 @@ const DROPPED_WAIT: WaitMessages = WaitMessages {
     ..READ_WAIT
 };
 
-/// Describes how writes or reads fared in the run, and warns of an outage that begins after it.
-fn describe_availability(
-    text: &Text,
-    answer: &Answer,
-    of: Availability,
-    messages: &WaitMessages,
-) -> ValueAndNotes {
-    if of.has_outage_ahead() && of.delay() == Millis(0) {
-        return (say!(text, AnswerNotStoppedYet), Vec::new());
+fn wait_messages(answer: &Answer, service: Service) -> &'static WaitMessages {
+    let wait = answer.shown_availability(service).longest_wait;
+    match service {
+        Service::Writes => &ACK_WAIT,
+        Service::Reads if wait.is_some() && wait == answer.dropped_wait => &DROPPED_WAIT,
+        Service::Reads => &READ_WAIT,
     }
-
-    let (value, mut notes) = describe_delays(text, answer, of, messages);
-    notes.extend(describe_outage_ahead(text, of));
-    (value, notes)
 }
 
-/// Describes the outages of writes or of reads, and a record that waited longer than any of them.
-fn describe_delays(
+/// Describes an outage or a wait that has ended. A record that waited longer than the outage
+/// lasted is a note.
+fn describe_without_traffic(
     text: &Text,
-    answer: &Answer,
+    delay: ClientDelay,
     of: Availability,
     messages: &WaitMessages,
 ) -> ValueAndNotes {
-    if of.has_ongoing_outage() {
-        let note = describe_outlook(text, of);
-        return (say!(text, AnswerStillStopped), note.into_iter().collect());
-    }
-
-    let n = of.count;
-    let wait = of.wait_longer_than_outage();
-    // A wait that outlasts the run matters more than an outage that has ended, so it is the result.
-    if wait.is_some_and(|wait| wait.end.is_none()) {
-        let ends = of
-            .ends_by_itself
-            .then(|| say!(text, AnswerWaitEndsByItself));
-        let notes = ends
-            .into_iter()
-            .chain(describe_past_outages(text, of))
-            .collect();
-        return (text.fill(messages.pending, &[]), notes);
-    }
-
-    // A wait that ended is the result if there was no outage.
-    let describe_wait = |key| {
-        let time = duration(wait?.length());
+    let describe_wait = |key, wait: Period| {
         let key = if of.is_wait_unbatched {
             messages.unbatched
         } else {
             key
         };
-        Some(text.fill(key, &[(slot::time, Arg::from(&time))]))
+        text.fill(key, &[(slot::time, Arg::from(&duration(wait.length())))])
     };
+    let wait = of.wait_longer_than_outage();
     let batching = (wait.is_some() && of.is_wait_unbatched).then(|| say!(text, AnswerRealBatching));
-    let Some(outage) = of.longest_ended_outage() else {
-        let value = match describe_wait(messages.late) {
-            Some(value) => value,
-            None if answer.hit_limit => say!(text, AnswerNotStoppedYet),
-            None => say!(text, AnswerNeverStopped),
-        };
+    if delay.is_wait() {
+        let value = describe_wait(messages.late, delay.period);
         return (value, batching.into_iter().collect());
-    };
+    }
 
-    let value = describe_delay(text, outage);
-    let idle = of.is_idle.then(|| say!(text, AnswerNothingSentThen));
-    let others = (of.is_idle && n > 1).then(|| say!(text, AnswerLongestOutage, n));
-    let notes = [idle, others, describe_wait(messages.late_note), batching];
-    (value, notes.into_iter().flatten().collect())
+    let n = of.count;
+    let notes = [
+        of.is_idle.then(|| say!(text, AnswerNothingSentThen)),
+        (of.is_idle && n > 1).then(|| say!(text, AnswerLongestOutage, n)),
+        wait.map(|wait| describe_wait(messages.late_note, wait)),
+        batching,
+    ];
+    let notes = notes.into_iter().flatten().collect();
+    (describe_delay(text, delay), notes)
 }
 
 /// Mentions the outages that ended, as a note below a problem that has not.

@@ -1,37 +1,54 @@
-//! Words the reply to a flip: "With SETTING, MECHANISM. GAIN, but PRICE."
+//! Words the reply to a change of settings: "With SETTING, MECHANISM. GAIN, but PRICE."
 
 use highwater_core::kafka::settings::Acks;
-use highwater_summary::flip::{Effect, Flip, Harm, Interruption, Mechanism, Recourse};
-use highwater_summary::prevention::Traffic;
+use highwater_summary::flip::{Flip, Mechanism, Recourse};
+use highwater_summary::prevention::{ChangeCost, Traffic, main_costs};
+use highwater_summary::results::{Effect, Harm, Interruption};
 use highwater_summary::{ClientDelay, DelayKind, Service};
 
 use crate::arg::broker_list;
 use crate::impact::duration;
-use crate::prevention::traffic_name;
+use crate::prevention::{describe_costs, traffic_name};
 use crate::{Text, say};
 
-/// The sentences of the reply to `flip`. `setting` is the toggle with its new value, and `acks` is
-/// that of the new run.
-pub fn describe(text: &Text, flip: &Flip, setting: &str, acks: Acks) -> Vec<String> {
-    let [gain, price] = [flip.gain, flip.price]
+/// The sentences of the reply to `flip`. `setting` is the toggle with its new value, if the change
+/// was one, and `acks` is that of the new run. The `costs` of a fix, if any, replace the price.
+pub fn describe(
+    text: &Text,
+    flip: &Flip,
+    setting: Option<String>,
+    acks: Acks,
+    costs: &[ChangeCost],
+) -> Vec<String> {
+    let price = flip
+        .price()
+        .filter(|_| costs.is_empty() || flip.gain().is_none());
+    let [gain, price] = [flip.gain(), price]
         .map(|effect| effect.map(|it| describe_effect(text, it, flip.is_loss_undecided)));
     let clause = match (gain, price) {
         (Some(gain), Some(price)) => say!(text, FlipBut, gain, price),
         (gain, price) => gain.or(price).unwrap_or_default(),
     };
 
-    let Some(mechanism) = &flip.mechanism else {
-        return vec![say!(text, FlipWith, setting, clause)];
+    let mut sentences = match (setting, &flip.mechanism) {
+        (None, _) => vec![say!(text, FlipWithChange, clause)],
+        (Some(setting), None) => vec![say!(text, FlipWith, setting, clause)],
+        (Some(setting), Some(mechanism)) => {
+            let mechanism = if flip.is_stricter {
+                towards_strict(text, mechanism, acks)
+            } else {
+                towards_loose(text, mechanism, acks)
+            };
+            vec![
+                say!(text, FlipWith, setting, clause = mechanism),
+                say!(text, FlipEffects, clause),
+            ]
+        }
     };
-    let mechanism = if flip.is_stricter {
-        towards_strict(text, mechanism, acks)
-    } else {
-        towards_loose(text, mechanism, acks)
-    };
-    vec![
-        say!(text, FlipWith, setting, clause = mechanism),
-        say!(text, FlipEffects, clause),
-    ]
+    if !costs.is_empty() {
+        sentences.push(describe_costs(text, main_costs(costs)));
+    }
+    sentences
 }
 
 fn towards_strict(text: &Text, mechanism: &Mechanism, acks: Acks) -> String {
@@ -143,16 +160,33 @@ fn describe_interruption(
     let was_only_late =
         before == Interruption::Waiting || before.delay().is_some_and(ClientDelay::is_wait);
 
-    let delay = match after {
-        _ if before == Interruption::NothingNew => return say!(text, EffectReadable),
-        Interruption::None if was_only_late => return say!(text, EffectNoDelay, traffic),
-        Interruption::None => return say!(text, EffectNoStop, traffic),
-        Interruption::Ended(_) if !before.is_over() => return say!(text, EffectResumes, traffic),
-        Interruption::Stopped(None) => return say!(text, EffectStopped, traffic),
-        Interruption::NothingNew => return say!(text, EffectNothingNew),
-        Interruption::Waiting => return say!(text, EffectWaiting, traffic),
-        Interruption::Ahead => return say!(text, EffectOutageAhead, traffic),
-        Interruption::Ended(delay) | Interruption::Stopped(Some(delay)) => delay,
+    let instead_of = |clause: String, before: String| say!(text, FlipInsteadOf, clause, before);
+    if let Some([old, n]) = Interruption::outage_counts(before, after) {
+        return instead_of(say!(text, EffectStopCount, traffic, n), old.to_string());
+    }
+
+    let delay = match (before, after) {
+        (Interruption::FrozenHw(_) | Interruption::NothingNewSince(_), _) => {
+            return say!(text, EffectReadable);
+        }
+        (Interruption::StoppedSince(old), Interruption::StoppedSince(at)) => {
+            let clause = say!(text, EffectStopsAt, traffic, at = duration(at));
+            return instead_of(clause, duration(old).to_string());
+        }
+        (_, Interruption::None) if was_only_late => return say!(text, EffectNoDelay, traffic),
+        (_, Interruption::None) => return say!(text, EffectNoStop, traffic),
+        (_, Interruption::Ended(_)) if !before.is_over() => {
+            return say!(text, EffectResumes, traffic);
+        }
+        (_, Interruption::Stopped(None) | Interruption::StoppedSince(_)) => {
+            return say!(text, EffectStopped, traffic);
+        }
+        (_, Interruption::FrozenHw(_) | Interruption::NothingNewSince(_)) => {
+            return say!(text, EffectNothingNew);
+        }
+        (_, Interruption::Waiting) => return say!(text, EffectWaiting, traffic),
+        (_, Interruption::Ahead(_)) => return say!(text, EffectOutageAhead, traffic),
+        (_, Interruption::Ended(delay) | Interruption::Stopped(Some(delay))) => delay,
     };
 
     let time = duration(delay.length());
@@ -168,7 +202,7 @@ fn describe_interruption(
     };
     match before.delay() {
         Some(old) if before.is_over() == after.is_over() => {
-            say!(text, FlipInsteadOf, clause, before = duration(old.length()))
+            instead_of(clause, duration(old.length()).to_string())
         }
         _ => clause,
     }

@@ -5,10 +5,9 @@ use highwater_core::kafka::ids::Millis;
 use highwater_summary::Service;
 use highwater_summary::answer::Data;
 use highwater_summary::prevention::{
-    ChangeCost, Prevention, Problem, RemainingDelay, Remedy, Slowdown, Traffic, main_costs,
+    ChangeCost, Prevention, Problem, RemainingDelay, Remedy, Slowdown, Traffic,
 };
 use highwater_summary::setting_names::{ELR, RETRIES, UNCLEAN};
-use highwater_summary::trial::RecordChange;
 
 use crate::arg::{Arg, list};
 use crate::impact::duration;
@@ -212,73 +211,11 @@ pub fn format_remedy_lines(text: &Text, prevention: &Prevention) -> Vec<String> 
         .collect()
 }
 
-/// Describes what a change of settings gained and cost, such as "m3 is no longer lost. The cost: 1
-/// more send fails." A previously lost record that is now rejected or unacknowledged does not count
-/// as saved.
-pub fn describe_prevented_problem(text: &Text, problem: &Problem, costs: &[ChangeCost]) -> String {
-    let mut saved = problem.records().to_vec();
-    let mut not_saved = Vec::new();
-    let mut others = Vec::new();
-    for each in main_costs(costs) {
-        let failed = each.failed_records();
-        if failed.is_empty() || !matches!(problem, Problem::Loss(_)) {
-            others.push(each);
-            continue;
-        }
-
-        saved.retain(|record| failed.binary_search(record).is_err());
-        let records = Arg::RecordList(failed);
-        not_saved.push(match each {
-            ChangeCost::Refused(_) => say!(text, RemarkRefused, records),
-            ChangeCost::FailureReported(_) => say!(text, RemarkFailureReported, records),
-            ChangeCost::LostUnacknowledged(_) => say!(text, RemarkLostUnacknowledged, records),
-            _ => say!(text, RemarkUnacknowledged, records),
-        });
-    }
-
-    let records = Arg::RecordList(&saved);
-    let gain = match problem {
-        Problem::Loss(lost) if lost.is_empty() => Some(say!(text, RemarkNoLoss)),
-        Problem::Loss(_) if saved.is_empty() => None,
-        Problem::Loss(_) => Some(say!(text, RemarkSaved, records)),
-        Problem::LostMarker => Some(say!(text, RemarkMarkerKept)),
-        Problem::DifferentLogs => Some(say!(text, RemarkEqualLogs)),
-        Problem::Duplicate(_) => Some(say!(text, RemarkNoDuplicate, records)),
-        Problem::Reorder(_) => Some(say!(text, RemarkNoReorder, records)),
-        Problem::Skip(_) => Some(say!(text, RemarkNoSkip, records)),
-        Problem::Stall { writes: true, .. } => Some(say!(text, RemarkWritesResume)),
-        Problem::Stall { reads: true, .. } => Some(say!(text, RemarkReadsResume)),
-        Problem::Stall { .. } => Some(say!(text, RemarkNotHidden)),
-        Problem::FailedSends => Some(say!(text, RemarkNoFailedSends)),
-    };
-
-    let costs = (!others.is_empty()).then(|| describe_costs(text, others));
-    text.sentences(gain.into_iter().chain(not_saved).chain(costs))
-}
-
 /// Lists side effects in one sentence, such as "The cost: 1 more send fails."
 pub fn describe_costs<'a>(text: &Text, costs: impl IntoIterator<Item = &'a ChangeCost>) -> String {
     let costs = costs.into_iter();
     let costs = costs.map(|cost| describe_side_effect(text, cost));
     say!(text, RemarkCosts, list = list(text, costs.collect()))
-}
-
-/// Describes how a change of settings altered one record's outcome or wait, although the run's
-/// summary stayed the same.
-pub fn describe_record_change(text: &Text, change: RecordChange) -> String {
-    match change {
-        RecordChange::Outcome(record) => {
-            say!(text, RemarkOutcome, record = text.record_name(record))
-        }
-        RecordChange::Ack(record, times) | RecordChange::Hidden(record, times) => {
-            let record = text.record_name(record);
-            let time = describe_duration_change(text, times);
-            match change {
-                RecordChange::Ack(..) => say!(text, RemarkAck, record, time),
-                _ => say!(text, RemarkHidden, record, time),
-            }
-        }
-    }
 }
 
 fn describe_side_effect(text: &Text, cost: &ChangeCost) -> String {

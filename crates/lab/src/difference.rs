@@ -6,7 +6,6 @@ use highwater_i18n::because::because;
 use highwater_i18n::difference::sentence;
 use highwater_i18n::impact::blocker;
 use highwater_i18n::{Text, answer, say};
-use highwater_summary::trial::AnswerDiff;
 
 use crate::session::RunResult;
 use crate::session::comparison::{ComparedRun, reason};
@@ -69,7 +68,7 @@ fn title_without_first_difference(text: &Text, a: &RunResult, b: &ComparedRun) -
         return say!(text, ComparisonIncomplete);
     }
 
-    let differing = AnswerDiff::new(a.answer(), b.result.answer()).most_serious_differing_part();
+    let differing = a.answer().first_difference(b.result.answer());
     match (differing, b.comparison.differences.len()) {
         (Some(part), _) => {
             let name = answer::format_part(text, a.answer(), part).name;

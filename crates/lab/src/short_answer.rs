@@ -4,9 +4,9 @@ use highwater_diagram::side::Side;
 use highwater_i18n::answer::{self, Part, PartText, Severity};
 use highwater_i18n::prevention::traffic_name;
 use highwater_i18n::{Text, say};
-use highwater_summary::flip::Interruption;
+use highwater_summary::flip::Flip;
 use highwater_summary::prevention::Traffic;
-use highwater_summary::trial::AnswerDiff;
+use highwater_summary::results::{Harm, Interruption, Results};
 use highwater_summary::{Finding, NoteFinding, Service};
 
 use crate::session::present::Present;
@@ -28,23 +28,30 @@ pub struct ShortAnswer {
 impl ShortAnswer {
     /// The lab's answer, whose results are headlines.
     pub fn for_lab(text: &Text, session: &Session) -> ShortAnswer {
-        let part = main_part(text, session);
+        let flip = session.flip();
+        let part = main_part(session, flip.as_ref());
         let result = |run| {
             let tile = session.tile_of_run(text, run, part);
-            (headline(text, &tile, part), tile.severity)
+            (headline(text, session, run, &tile, part), tile.severity)
         };
 
+        let reason = match &flip {
+            Some(flip) => session.describe_flip(text, flip),
+            None if session.errors().is_empty() => cause_of_runs(text, session),
+            None => Vec::new(),
+        };
         ShortAnswer {
             results: session.runs().map(result).collect(),
             clients: describe_clients(text, session, part),
-            reason: reply(text, session).unwrap_or_else(|| cause_of_runs(text, session)),
-            is_counting: is_counting(text, session),
+            reason,
+            is_counting: is_counting(text, session, flip.as_ref()),
         }
     }
 
     /// A figure's answer. Each result is a whole tile on one line.
     pub fn for_figure(text: &Text, session: &Session) -> ShortAnswer {
-        let part = main_part(text, session);
+        let flip = session.flip();
+        let part = main_part(session, flip.as_ref());
         let result = |run| {
             let tile = session.tile_of_run(text, run, part);
             (tile.line(text), tile.severity)
@@ -53,72 +60,72 @@ impl ShortAnswer {
         // A figure has no control for the hint to send a record.
         let own = session.result();
         let has_reason = session.compared().is_none()
+            && session.errors().is_empty()
             && own.answer().reasons != [Finding::Note(NoteFinding::SendHint)];
-        let reason = if has_reason {
-            let statement = || main_statement(text, session, own).into_iter().collect();
-            reply(text, session).unwrap_or_else(statement)
-        } else {
-            Vec::new()
+        let reason = match &flip {
+            _ if !has_reason => Vec::new(),
+            Some(flip) => session.describe_flip(text, flip),
+            None => main_statement(text, session, own).into_iter().collect(),
         };
         ShortAnswer {
             results: session.runs().map(result).collect(),
             clients: String::new(),
             reason,
-            is_counting: is_counting(text, session),
+            is_counting: is_counting(text, session, flip.as_ref()),
         }
     }
 }
 
 /// Chooses the tile that is the result.
-fn main_part(text: &Text, session: &Session) -> Part {
-    let worst_of = |parts: &[Part], severity| {
-        let has_it = |part| {
-            let mut tiles = session.runs().map(|it| session.tile_of_run(text, it, part));
-            tiles.any(|tile| tile.severity == severity)
-        };
-        parts.iter().copied().find(|part| has_it(*part))
+fn main_part(session: &Session, flip: Option<&Flip>) -> Part {
+    let present = session.present();
+    let runs: Vec<Results> = session.runs().map(|it| it.results(present)).collect();
+    let has = |part, severity| runs.iter().any(|it| it.severity(part) == severity);
+    let worst = |severity| {
+        let mut parts = Part::BY_SERIOUSNESS.into_iter();
+        parts.find(|part| has(*part, severity))
     };
 
-    if let Some(now) = session.present() {
-        let harm = [Severity::Loss, Severity::Warning]
-            .into_iter()
-            .find_map(|severity| worst_of(&[Part::Data], severity));
+    let part = if present.is_some() {
         let is_stopped = |service| {
-            let mut runs = session.runs().filter_map(|it| it.known_until(Some(now)));
-            runs.any(|it| matches!(it.interruption(service), Interruption::Stopped(_)))
+            let mut interruptions = runs.iter().map(|it| it.interruption(service));
+            interruptions.any(|it| matches!(it, Interruption::Stopped(_)))
         };
+        let is_harmed = runs.iter().any(|it| it.harms.worst().is_some());
         let mut clients = [Service::Writes, Service::Reads].into_iter();
-        let stopped = || clients.find(|it| is_stopped(*it)).map(Part::from);
-        return harm.or_else(stopped).unwrap_or(Part::Data);
-    }
-
-    // A lesser problem would suggest that the data is safe, which errors leave unknown.
-    let parts = AnswerDiff::PARTS_BY_SERIOUSNESS;
-    if !session.errors().is_empty() {
-        return worst_of(&parts, Severity::Loss).unwrap_or(Part::Data);
-    }
-
-    let changed = || Some(session.flip()?.part);
-    worst_of(&parts, Severity::Loss)
-        .or_else(changed)
-        .or_else(|| worst_of(&parts, Severity::Warning))
-        .unwrap_or(Part::Data)
+        let stopped = clients.find(|it| !is_harmed && is_stopped(*it));
+        stopped.map(Part::from)
+    } else if session.errors().is_empty() {
+        worst(Severity::Loss)
+            .or(flip.map(Flip::part))
+            .or_else(|| worst(Severity::Warning))
+    } else {
+        // A lesser problem would suggest that the data is safe, which errors leave unknown.
+        worst(Severity::Loss)
+    };
+    part.unwrap_or(Part::Data)
 }
 
 /// A tile without its note. Data needs no heading, unless it says no more than "unknown".
-fn headline(text: &Text, tile: &PartText, part: Part) -> String {
-    let PartText { name, value, .. } = tile;
-    if *value == say!(text, AnswerIncomplete) {
+fn headline(
+    text: &Text,
+    session: &Session,
+    run: &RunResult,
+    tile: &PartText,
+    part: Part,
+) -> String {
+    let results = run.results(session.present());
+    if session.hides(results.severity(part)) || (part == Part::Data && results.is_unknown) {
         return tile.line(text);
     }
 
-    // "m2" is a name.
-    let is_name = value
-        .strip_prefix('m')
-        .is_some_and(|rest| rest.starts_with(|next: char| next.is_ascii_digit()));
-    match part {
-        Part::Data if is_name => value.clone(),
-        Part::Data => say!(text, AnswerHeadline, value),
+    let PartText { name, value, .. } = tile;
+    match (part, results.harms.worst()) {
+        (Part::Data, None | Some(Harm::MarkerLost | Harm::LogsDiffer)) => {
+            say!(text, AnswerHeadline, value)
+        }
+        // These begin with a count, or with a name such as "m2", which takes no capital.
+        (Part::Data, Some(_)) => value.clone(),
         _ => say!(text, AnswerLine, name, value),
     }
 }
@@ -142,12 +149,6 @@ fn describe_clients(text: &Text, session: &Session, result: Part) -> String {
             lines.join(" · ")
         }
     }
-}
-
-/// The reply to a flip, which takes the place of the cause. A script with errors has neither.
-fn reply(text: &Text, session: &Session) -> Option<Vec<String>> {
-    let reply = session.flip_reply(text);
-    (!reply.is_empty() || !session.errors().is_empty()).then_some(reply)
 }
 
 /// The cause of the session's runs. Runs with different causes get one statement each.
@@ -182,11 +183,11 @@ fn main_statement(text: &Text, session: &Session, run: &RunResult) -> Option<Str
     }
 }
 
-fn is_counting(text: &Text, session: &Session) -> bool {
+fn is_counting(text: &Text, session: &Session, flip: Option<&Flip>) -> bool {
     let Some(now) = session.present() else {
         return false;
     };
-    match session.flip() {
+    match flip {
         Some(flip) => flip.can_grow(),
         None => session
             .runs()

@@ -51,6 +51,7 @@ use crate::finding::{Finding, LossFinding, Severity};
 use crate::logs::LogDifference;
 use crate::losses::Losses;
 use crate::outages::{Service, ServiceOutage, ServiceOutages};
+use crate::results::Harms;
 use crate::trial::RelativeOutcome;
 use crate::{Analysis, NOTICEABLE, SendFailure, Timeout, Waits, read_delay};
 
@@ -59,6 +60,8 @@ use crate::{Analysis, NOTICEABLE, SendFailure, Timeout, Waits, read_delay};
 pub struct Answer {
     /// The worst outcome for any record, such as a loss or a duplicate.
     pub data: Data,
+    /// The counts of that outcome and of the lesser ones.
+    pub harms: Harms,
     /// Whether the next election will lose records that `data` does not count as lost yet, because
     /// only brokers that cannot win it hold them.
     pub has_stranded_records: bool,
@@ -144,6 +147,7 @@ pub enum Part {
 impl Part {
     /// The parts in display order.
     pub const ALL: [Part; 4] = [Part::Data, Part::Copies, Part::Writes, Part::Reads];
+    pub const BY_SERIOUSNESS: [Part; 4] = [Part::Data, Part::Writes, Part::Reads, Part::Copies];
 }
 
 impl From<Service> for Part {
@@ -273,6 +277,7 @@ impl Answer {
             .filter(|it| !is_endless || it.data.severity() == Severity::Loss);
         let end = EventId(facts.run.events.len() as u32);
         let mut answer = Answer {
+            harms: Harms::of(record_problems.iter().map(|it| &it.data)),
             has_stranded_records: has_stranded_records(
                 facts.run,
                 facts.verdict,

@@ -104,7 +104,7 @@ impl Answer {
     }
 
     /// The outages and waits that the tile of `service` is about.
-    pub(crate) fn shown_availability(&self, service: Service) -> Availability {
+    pub fn shown_availability(&self, service: Service) -> Availability {
         match service {
             Service::Writes => self.writes,
             Service::Reads => self.reads_since_send(),

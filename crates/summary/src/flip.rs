@@ -5,73 +5,82 @@
 //! an ack" as the mechanism, "nothing is lost" as the gain, and a longer outage as the price. Gain
 //! and price only compare the two results. They often have different causes.
 
-mod effect;
 mod known_run;
 mod mechanism;
 
 use highwater_core::kafka::settings::{Acks, Settings};
 
-pub use effect::{Effect, Harm, Interruption};
 pub use known_run::KnownRun;
 pub use mechanism::{Mechanism, Recourse};
 
 use crate::Part;
+use crate::results::{Effect, Interruption};
 use crate::trial::RelativeOutcome;
 use mechanism::Pair;
 
-/// What a flip changed, and why.
+/// The effects of a change of settings, and for a toggle their reason.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Flip {
     /// Whether the flip chose the higher `acks` or min ISR, unclean election off, or ELR on.
     pub is_stricter: bool,
-    /// What accounts for the most serious change. `None` if no rule's facts hold.
+    /// The reason for the first effect. `None` if no rule's facts hold.
     pub mechanism: Option<Mechanism>,
-    /// The most serious result that got better.
-    pub gain: Option<Effect>,
-    /// The most serious result that got worse.
-    pub price: Option<Effect>,
-    /// The tile of the most serious change.
-    pub part: Part,
+    /// The most serious first. Never empty.
+    effects: Vec<Effect>,
     /// Whether the run after the flip ends before an election that may lose records.
     pub is_loss_undecided: bool,
 }
 
 impl Flip {
-    /// Compares two runs of one script whose settings differ in one toggle. `None` if their results
-    /// are alike, or if one of them only postpones a loss, which would pass for a gain.
-    pub fn new(before: &KnownRun<'_>, after: &KnownRun<'_>) -> Option<Flip> {
-        let lost = |run: &KnownRun<'_>| run.results.harms[Harm::Lost as usize];
-        let postpones =
-            |run: &KnownRun<'_>, other| run.results.has_stranded_records && lost(run) < lost(other);
-        if postpones(before, after) || postpones(after, before) {
+    /// Compares two runs of one script. Only if their settings differ in one toggle, as `is_toggle`
+    /// says, does it look for a mechanism. `None` if their results are alike, or if one of them only
+    /// postpones a loss, which would pass for a gain.
+    pub fn new(before: &KnownRun<'_>, after: &KnownRun<'_>, is_toggle: bool) -> Option<Flip> {
+        if before.postpones_loss_of(after) || after.postpones_loss_of(before) {
             return None;
         }
 
-        let effects = effect::differences(&before.results, &after.results);
+        let effects = before.results.effects(&after.results);
         let most_serious = *effects.first()?;
-        let first_that_is = |outcome| effects.iter().copied().find(|it| it.outcome() == outcome);
-
         let is_stricter = strictness(after.settings()) > strictness(before.settings());
-        let (pair, for_strict) = if is_stricter {
-            (Pair::new(after, before), most_serious)
-        } else {
-            (Pair::new(before, after), most_serious.reversed())
+        let mechanism = match (is_toggle, is_stricter) {
+            (false, _) => None,
+            (true, true) => Pair::new(after, before).explain(most_serious),
+            (true, false) => Pair::new(before, after).explain(most_serious.reversed()),
         };
 
         Some(Flip {
             is_stricter,
-            mechanism: pair.explain(for_strict),
-            gain: first_that_is(RelativeOutcome::Better),
-            price: first_that_is(RelativeOutcome::Worse),
-            part: most_serious.part(),
+            mechanism,
+            effects,
             is_loss_undecided: after.results.is_loss_undecided,
         })
+    }
+
+    /// The most serious result that got better.
+    pub fn gain(&self) -> Option<Effect> {
+        self.first_that_is(RelativeOutcome::Better)
+    }
+
+    /// The most serious result that got worse.
+    pub fn price(&self) -> Option<Effect> {
+        self.first_that_is(RelativeOutcome::Worse)
+    }
+
+    fn first_that_is(&self, outcome: RelativeOutcome) -> Option<Effect> {
+        let mut effects = self.effects.iter().copied();
+        effects.find(|effect| effect.outcome() == outcome)
+    }
+
+    /// The tile of the most serious effect.
+    pub fn part(&self) -> Part {
+        self.effects[0].part()
     }
 
     /// Whether the gain or the price has a count or a duration that can grow with each tick of live
     /// play.
     pub fn can_grow(&self) -> bool {
-        let mut effects = self.gain.into_iter().chain(self.price);
+        let mut effects = self.gain().into_iter().chain(self.price());
         effects.any(|effect| match effect {
             Effect::Harm { after, .. } | Effect::FailedSends { after, .. } => after > 0,
             Effect::Service { after, .. } => matches!(after, Interruption::Stopped(Some(_))),

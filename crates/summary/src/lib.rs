@@ -15,7 +15,7 @@
 //! | Which duration does a client show under traffic? | [`ClientDelay`] |
 //! | Which sentences explain the tiles? | [`Finding`] |
 //! | Which problem remains, and what prevents it? | [`prevention`] |
-//! | Is run B better or worse? | [`trial::AnswerDiff`] |
+//! | What do the tiles say, and is run B better or worse? | [`results::Results`], [`results::Effect`] |
 //! | Why did a toggle change the result? | [`flip::Flip`] |
 //! | Which events matter, and where does a row of Story begin? | [`Prominence`], [`scenes`] |
 //! | What was true at an instant of live play? | [`History`] |
@@ -40,6 +40,7 @@ mod outages;
 pub mod prevention;
 mod prominence;
 mod read_delay;
+pub mod results;
 pub mod scenes;
 mod send_failure;
 pub mod setting_names;

@@ -6,7 +6,7 @@ use leptos::html::Div;
 use leptos::prelude::*;
 
 use crate::browser::fit::{fold_last, shrink_to_fit, unfold_all};
-use crate::components::remark::SettingChangeRemark;
+use crate::components::remark::NoEffectRemark;
 use crate::components::verdict::full::FullVerdict;
 use crate::components::verdict::short::{ShortVerdict, use_short_answer};
 use crate::i18n::{use_run_text, use_text};
@@ -55,7 +55,7 @@ pub fn RunningAnswer(
         </div>
         <Show when=move || is_open.get()>
             <div class="verdict" class:verdict-pair=move || lab.run_b.read().is_some()>
-                <Show when=move || !lab.is_live.get()><SettingChangeRemark /></Show>
+                <NoEffectRemark />
                 <FullVerdict />
             </div>
         </Show>

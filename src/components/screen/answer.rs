@@ -9,7 +9,7 @@ use leptos::prelude::*;
 
 use crate::browser::focus;
 use crate::components::dialog::Dialog;
-use crate::components::remark::SettingChangeRemark;
+use crate::components::remark::NoEffectRemark;
 use crate::components::run_warnings::RunWarnings;
 use crate::components::verdict::full::FullVerdict;
 use crate::components::verdict::short::{ShortVerdict, use_short_answer};
@@ -57,7 +57,7 @@ pub fn Answer(
                     {say!(text, VerdictExpand)}
                 </button>
             </ShortVerdict>
-            <Show when=is_settled><SettingChangeRemark /></Show>
+            <Show when=is_settled><NoEffectRemark /></Show>
             {children.map(|children| children())}
         </div>
         <Show when=move || is_open.get()><VerdictDialog on_close=close /></Show>

@@ -228,7 +228,6 @@ impl Session {
     /// Records an undo point. Call it before the change.
     pub(super) fn begin_edit(&mut self) {
         self.history.push_undo_point(self.undo_point());
-        self.reply = Default::default();
         self.before_flip = None;
         self.error = None;
     }
@@ -273,7 +272,6 @@ impl Session {
         if !is_same_script {
             self.axes.reset();
         }
-        self.reply = Default::default();
         self.before_flip = None;
         self.error = None;
         self.origin = point.origin;

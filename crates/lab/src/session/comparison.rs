@@ -16,7 +16,6 @@ use super::editing::{lines, rewrite};
 use super::naming;
 use super::run_result::RunResult;
 use super::state::{CommandError, Session};
-use crate::explain::{ChangeRemark, same_outcome_remark};
 use crate::link::published;
 use crate::toggle::Toggle;
 
@@ -116,16 +115,6 @@ impl Session {
         Some(self.instant_of(self.compared()?.comparison.first()?))
     }
 
-    /// Returns a note for a user who changed a single [`Toggle`] in run B and got the same outcome
-    /// as in the run `before`.
-    fn unchanged_run_b_remark(&self, before: &RunResult) -> Option<ChangeRemark> {
-        let b = self.compared()?;
-        match b.changed_settings(&before.script).as_slice() {
-            [(name, ..)] => same_outcome_remark(Toggle::from_name(name)?, before, &b.result),
-            _ => None,
-        }
-    }
-
     /// The end of the run or, in an A/B comparison, of the longer run.
     pub(super) fn end(&self) -> Instant {
         self.runs().map(RunResult::end).max().unwrap_or_default()
@@ -187,11 +176,7 @@ impl Session {
         }
 
         self.begin_edit();
-        let before = self.compared().map_or(&self.result, |b| &b.result).clone();
         self.set_compared(Some(Arc::new(next)));
-        if self.flip_until(None).is_none() {
-            self.reply.remark = self.unchanged_run_b_remark(&before);
-        }
         if self.first_difference_instant().is_some() && !self.is_live() {
             // The default playhead depends on the first difference. The user did not make this
             // move, so the reset marks the playhead as not placed.

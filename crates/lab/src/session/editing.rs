@@ -19,7 +19,6 @@ use super::flip::BeforeFlip;
 use super::naming;
 use super::run_result::RunResult;
 use super::state::{CommandError, Session};
-use crate::explain::{AckedLoss, ChangeReply, prevention_remark, same_outcome_remark};
 use crate::link::published;
 use crate::toggle::Toggle;
 
@@ -88,14 +87,14 @@ impl Session {
         );
     }
 
-    /// Runs a script whose settings have changed, and sets or clears [`Session::reply`], which
-    /// explains the effect. `toggle` is the changed setting, if it is a [`Toggle`].
+    /// Runs a script whose settings have changed, and keeps the previous run for the
+    /// [reply](Session::flip_reply). `toggle` is the changed setting, if it is a [`Toggle`].
     fn load_changed_settings(&mut self, script: Script, text: Arc<str>, toggle: Option<Toggle>) {
         let before = self.result.clone();
         let playhead = self.playhead;
         // In a comparison, the tiles already have a second value.
         if self.compared.is_none() {
-            self.before_flip = toggle.map(|toggle| BeforeFlip {
+            self.before_flip = Some(BeforeFlip {
                 toggle,
                 text: self.text.clone(),
                 result: before.clone(),
@@ -103,23 +102,6 @@ impl Session {
         }
         self.load_script(script, text);
         self.move_to_matching_scene(&before, playhead);
-
-        if self.flip_until(None).is_some() {
-            return;
-        }
-
-        // "Still lost" and "prevented" refer to the previous run, so skip them while the user is
-        // comparing A with B.
-        let after = &self.result;
-        let (loss, prevented) = match self.compared {
-            None => (
-                AckedLoss::of(&before, after),
-                prevention_remark(&before, after),
-            ),
-            Some(_) => (None, None),
-        };
-        let remark = prevented.or_else(|| same_outcome_remark(toggle?, &before, after));
-        self.reply = ChangeReply { loss, remark };
     }
 
     /// Keeps the user's place after a rerun has shifted the timing: a playhead that the user left
@@ -169,7 +151,6 @@ impl Session {
 
         // Consecutive keystrokes share one undo point.
         if self.history.is_typing {
-            self.reply = ChangeReply::default();
             self.error = None;
         } else {
             self.begin_edit();

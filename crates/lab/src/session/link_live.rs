@@ -35,9 +35,9 @@ impl Session {
         view.playhead = Some(Playhead::At(now.at.0, now.position));
         view.is_live = true;
         view.record = self.selected().map(Some);
-        view.before_flip = self.before_flip.as_ref().map(|flip| {
-            let settings = &flip.result.run.scenario.settings;
-            (flip.toggle, flip.toggle.value(settings))
+        view.before_flip = self.before_flip.as_ref().and_then(|flip| {
+            let toggle = flip.toggle?;
+            Some((toggle, toggle.value(flip.result.script.settings())))
         });
     }
 
@@ -91,7 +91,7 @@ impl Session {
         }
 
         Some(BeforeFlip {
-            toggle,
+            toggle: Some(toggle),
             text: Arc::from(rewrite::with_settings(&self.text, &script)),
             result: self.cache.get_or_run(&script),
         })

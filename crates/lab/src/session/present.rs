@@ -10,9 +10,10 @@ mod words;
 
 use highwater_core::kafka::ids::EventId;
 use highwater_core::sim::Instant;
-use highwater_i18n::answer::{Part, PartText, Severity};
+use highwater_i18n::answer::{Part, PartText};
 use highwater_i18n::{Arg, Text, say};
 use highwater_summary::History;
+use highwater_summary::results::{Harm, Results};
 
 use super::RunResult;
 pub use cause::{Ending, PresentCause};
@@ -29,23 +30,21 @@ pub struct Present<'a> {
     next_event: EventId,
 }
 
-/// The content of one tile.
+/// The words of one tile.
 struct Status {
     /// Names the state, in words that stay the same while it lasts.
     state: String,
     /// The state with its growing count or time, if it has one.
     counted: Option<String>,
     note: Option<String>,
-    severity: Severity,
 }
 
 impl Status {
-    fn new(severity: Severity, state: String) -> Status {
+    fn new(state: String) -> Status {
         Status {
             state,
             counted: None,
             note: None,
-            severity,
         }
     }
 }
@@ -63,18 +62,20 @@ impl<'a> Present<'a> {
 
     /// One of the answer's tiles, such as "Writes: stopped for 3 s".
     pub fn tile(self, part: Part) -> PartText {
-        let (name, status) = self.named_status(part);
+        let results = self.result.results(Some(self.instant));
+        let (name, status) = self.named_status(&results, part);
         PartText {
             name,
             value: status.counted.unwrap_or(status.state),
             note: status.note.unwrap_or_default(),
-            severity: status.severity,
+            severity: results.severity(part),
         }
     }
 
     /// A tile for screen readers, such as "Writes: stopped". It changes only with the state.
     pub fn announcement(self, part: Part) -> String {
-        let (name, status) = self.named_status(part);
+        let results = self.result.results(Some(self.instant));
+        let (name, status) = self.named_status(&results, part);
         say!(self.text, AnswerLine, name, value = status.state)
     }
 
@@ -84,57 +85,48 @@ impl<'a> Present<'a> {
         past.map(|(_, fact)| *fact).collect()
     }
 
-    fn named_status(self, part: Part) -> (String, Status) {
+    fn named_status(self, results: &Results, part: Part) -> (String, Status) {
         let text = self.text;
         match part {
-            Part::Data => (say!(text, AnswerData), self.data()),
-            Part::Copies => (say!(text, AnswerCopies), self.copies()),
-            Part::Writes => (say!(text, AnswerWrites), self.writes()),
-            Part::Reads => (say!(text, AnswerReads), self.reads()),
+            Part::Data => (say!(text, AnswerData), self.data(results)),
+            Part::Copies => (say!(text, AnswerCopies), self.copies(results)),
+            Part::Writes => (say!(text, AnswerWrites), self.writes(results)),
+            Part::Reads => (say!(text, AnswerReads), self.reads(results)),
         }
     }
 
-    fn data(self) -> Status {
+    fn data(self, results: &Results) -> Status {
         let text = self.text;
         let losses = &self.result.summary.losses;
-        let n = losses.count_before(self.next_event);
-        if n > 0 {
-            let lost = self.so_far(&losses.records);
-            let records = Arg::RecordList(&lost);
-            return Status {
-                counted: Some(say!(text, AnswerLostCount, n)),
-                note: (!lost.is_empty()).then(|| say!(text, LiveLostRecords, records)),
-                ..Status::new(Severity::Loss, say!(text, LiveLost))
-            };
-        }
-        if let Some(is_commit) = losses.marker_before(self.next_event) {
-            let marker = if is_commit {
+        Status::new(match results.harms.worst() {
+            Some(Harm::Lost) => {
+                let n = results.harms.count(Harm::Lost);
+                let lost = self.so_far(&losses.records);
+                let records = Arg::RecordList(&lost);
+                return Status {
+                    state: say!(text, LiveLost),
+                    counted: Some(say!(text, AnswerLostCount, n)),
+                    note: (!lost.is_empty()).then(|| say!(text, LiveLostRecords, records)),
+                };
+            }
+            Some(Harm::MarkerLost) if losses.marker_before(self.next_event) == Some(true) => {
                 say!(text, AnswerCommitMarkerLost)
-            } else {
-                say!(text, AnswerAbortMarkerLost)
-            };
-            return Status::new(Severity::Loss, marker);
-        }
-
-        let duplicated = self.so_far(&self.history.duplicated);
-        if duplicated.is_empty() {
-            return Status::new(Severity::Good, say!(text, LiveNoLoss));
-        }
-        let records = Arg::RecordList(&duplicated);
-        Status::new(Severity::Warning, say!(text, AnswerDuplicated, records))
+            }
+            Some(Harm::MarkerLost) => say!(text, AnswerAbortMarkerLost),
+            Some(_) => {
+                let duplicated = self.so_far(&self.history.duplicated);
+                let records = Arg::RecordList(&duplicated);
+                say!(text, AnswerDuplicated, records)
+            }
+            None => say!(text, LiveNoLoss),
+        })
     }
 
-    fn copies(self) -> Status {
+    fn copies(self, results: &Results) -> Status {
         let text = self.text;
-        let Some(copies) = self.history.fewest_copies_before(self.next_event) else {
-            return Status::new(Severity::Neutral, say!(text, LiveNoAck));
-        };
-        let state = say!(
-            text,
-            AnswerCopiesOf,
-            n = copies.fewest,
-            total = copies.replicas
-        );
-        Status::new(copies.severity(), state)
+        Status::new(match results.copies {
+            Some(it) => say!(text, AnswerCopiesOf, n = it.fewest, total = it.replicas),
+            None => say!(text, LiveNoAck),
+        })
     }
 }

@@ -12,6 +12,7 @@ use highwater_diagram::timeline::Timeline;
 use highwater_i18n::Text;
 use highwater_i18n::headline::{Headline, headline};
 use highwater_summary::flip::KnownRun;
+use highwater_summary::results::Results;
 use highwater_summary::scenes::{FetchRows, Scenes};
 use highwater_summary::trial::AnalyzedRun;
 use highwater_summary::{Analysis, Answer, History, RunIndex, Summary};
@@ -111,6 +112,15 @@ impl RunResult {
             impact: &self.impact,
             summary: &self.summary,
         }
+    }
+
+    /// The results at the present of live play, or else of the whole run.
+    pub fn results(&self, present: Option<Instant>) -> Results {
+        let Some(now) = present else {
+            return Results::whole(self.analyzed());
+        };
+        let next_event = EventId(self.run.events_before(now) as u32);
+        Results::live(self.analyzed(), self.history(), now.at, next_event)
     }
 
     /// The run as the tiles know it: up to the present of live play, or else whole. `None` if it hit

@@ -20,7 +20,6 @@ use super::playback::player::{Player, Window};
 use super::prompt::Prompt;
 use super::run_cache::RunCache;
 use super::run_result::RunResult;
-use crate::explain::ChangeReply;
 use crate::recording::Recording;
 use highwater_diagram::clock::Clock;
 use highwater_diagram::view::TimelineView;
@@ -104,9 +103,7 @@ pub struct Session {
     pub(super) compared: Option<Arc<ComparedRun>>,
     /// The outcomes under every combination of the four toggles, while their table is shown.
     pub(super) matrix: Option<Matrix>,
-    /// The explanation of the last change of a setting.
-    pub(super) reply: ChangeReply,
-    /// Set while the last edit is the flip of a toggle.
+    /// Set while the last edit is a change of settings.
     pub(super) before_flip: Option<BeforeFlip>,
     pub(super) axes: Axes,
     /// Whether playback moves by event, because a scene is expanded or a lesson asks for it.
@@ -184,7 +181,6 @@ impl Session {
             cache,
             compared: None,
             matrix: None,
-            reply: ChangeReply::default(),
             before_flip: None,
             axes: Axes::default(),
             plays_by_event: false,
@@ -254,12 +250,6 @@ impl Session {
     /// The run of the last valid scenario.
     pub fn result(&self) -> &Arc<RunResult> {
         &self.result
-    }
-
-    /// The remark on the last change of settings. It is empty after any other edit, and if
-    /// [`Session::flip_reply`] explains the change.
-    pub fn reply(&self) -> &ChangeReply {
-        &self.reply
     }
 
     /// The outcomes under every combination of the four main settings. `None` unless their table is

@@ -12,7 +12,7 @@ pub struct TileText {
     pub a: PartText,
     /// Run B's words, unless they are those of run A.
     pub b: Option<PartText>,
-    /// Whether run B is better or worse. Words can differ by less, such as by a small duration.
+    /// Whether run B has another result. Words can differ by less, such as by a small duration.
     pub differs: bool,
 }
 
@@ -35,11 +35,10 @@ impl Session {
             Some(now) => Present::new(text, result, now).tile(part),
             None => format_part(text, result.answer(), part),
         };
-        if self.errors.is_empty() || words.severity >= Severity::Warning {
+        if !self.hides(words.severity) {
             return words;
         }
 
-        // The run lacks the invalid lines, and one of them may be the fault that does harm.
         PartText {
             value: say!(text, AnswerIncomplete),
             note: match part {
@@ -49,6 +48,12 @@ impl Session {
             severity: Severity::Neutral,
             ..words
         }
+    }
+
+    /// Whether a result is unknown because of the script's errors. The run lacks the invalid lines,
+    /// and one of them may be the fault that does harm.
+    pub(crate) fn hides(&self, severity: Severity) -> bool {
+        !self.errors.is_empty() && severity < Severity::Warning
     }
 }
 

@@ -10,7 +10,7 @@ use highwater_i18n::arg::millis;
 use highwater_i18n::{Text, say};
 use highwater_summary::Part;
 use highwater_summary::answer::Answer;
-use highwater_summary::trial::{AnswerDiff, SettingsChange};
+use highwater_summary::trial::SettingsChange;
 
 use crate::link::Playhead;
 use crate::session::{Session, views};
@@ -144,7 +144,7 @@ fn changed_part(toggle: Toggle, script: &Script, answer: &Answer) -> Option<Part
         .filter_map(|flip| flip.answer(script))
         .collect();
     let differs = |part: &Part| others.iter().any(|other| answer.differs(other, *part));
-    AnswerDiff::PARTS_BY_SERIOUSNESS.into_iter().find(differs)
+    Part::BY_SERIOUSNESS.into_iter().find(differs)
 }
 
 /// A change to each value of `toggle` that `script` does not have.
@@ -169,9 +169,7 @@ pub(super) fn default_table_toggle(session: &Session) -> Toggle {
             .iter()
             .find(|(toggle, changed)| *toggle != Toggle::Acks && *changed == Some(part))
     };
-    let found = AnswerDiff::PARTS_BY_SERIOUSNESS
-        .into_iter()
-        .find_map(changing);
+    let found = Part::BY_SERIOUSNESS.into_iter().find_map(changing);
     found.map_or(Toggle::Acks, |(toggle, _)| *toggle)
 }
 

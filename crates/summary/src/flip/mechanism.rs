@@ -10,10 +10,10 @@ mod min_isr;
 use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis};
 use highwater_core::sim::RecordVerdict;
 
-use super::effect::Effect;
 use super::known_run::KnownRun;
 use crate::Service;
 use crate::interval::Period;
+use crate::results::{Effect, Interruption};
 use crate::trial::RelativeOutcome;
 
 /// Why the strict and the loose run differ. Each variant is described for the strict one.
@@ -109,9 +109,21 @@ impl<'a> Pair<'a> {
             Effect::FailedSends { .. } => (Service::Writes, up_to_now(Millis(0)), Millis(0)),
             Effect::Service {
                 service,
+                before: Interruption::StoppedSince(late),
+                after: Interruption::StoppedSince(start),
+            } => {
+                let end = Some(late);
+                (service, Period { start, end }, late.since(start))
+            }
+            Effect::Service {
+                service,
                 before,
                 after,
             } => match after.delay() {
+                // Any outage of the run can be the additional one.
+                Some(_) if Interruption::outage_counts(before, after).is_some() => {
+                    (service, up_to_now(Millis(0)), Millis(0))
+                }
                 Some(delay) => {
                     let shorter = before.delay().map_or(Millis(0), |it| it.length());
                     (service, delay.period, delay.length().since(shorter))

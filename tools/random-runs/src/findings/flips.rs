@@ -81,7 +81,7 @@ pub fn check_flips(case: &Case) -> Result<u64, String> {
             let [Some(old), Some(new)] = &runs else {
                 continue;
             };
-            let Some(flip) = Flip::new(old, new) else {
+            let Some(flip) = Flip::new(old, new, true) else {
                 continue;
             };
 
@@ -102,7 +102,7 @@ fn check(flip: &Flip, before: &Side<'_>, after: &Side<'_>) -> Result<(), &'stati
     {
         return Err("appears although no tile differs");
     }
-    for effect in flip.gain.into_iter().chain(flip.price) {
+    for effect in flip.gain().into_iter().chain(flip.price()) {
         effects::check(effect, before, after)?;
     }
 

@@ -1,24 +1,32 @@
 //! The Writes and Reads tiles of live play. Each has one duration, in the words of the final answer.
 
-use highwater_i18n::answer::{Severity, count_failed_sends, describe_delay};
+use highwater_i18n::answer::{count_failed_sends, describe_delay};
 use highwater_i18n::say;
-use highwater_summary::{ClientDelay, DelayKind, Service, ServiceState};
+use highwater_summary::results::{Interruption, Results};
+use highwater_summary::{ClientDelay, Service};
 
 use super::{Present, Status};
 
 impl Present<'_> {
-    pub(super) fn writes(self) -> Status {
-        let mut status = self.service(Service::Writes);
-        let (failed, unknown) = self.history.failed_records(self.instant.at);
-        if failed > 0 {
-            status.note = Some(count_failed_sends(self.text, failed, unknown));
-            status.severity = Severity::Warning;
+    pub(super) fn writes(self, results: &Results) -> Status {
+        let text = self.text;
+        let mut status = match results.replaced_leader {
+            Some(broker) => Status {
+                note: Some(say!(text, LiveReplacedLeader, broker)),
+                ..Status::new(say!(text, LiveBeingLost))
+            },
+            None => self.service(Service::Writes, results.writes, say!(text, LiveStopped)),
+        };
+        if results.failed > 0 {
+            let (_, unknown) = self.history.failed_records(self.instant.at);
+            status.note = Some(count_failed_sends(text, results.failed, unknown));
         }
         status
     }
 
-    pub(super) fn reads(self) -> Status {
-        self.service(Service::Reads)
+    pub(super) fn reads(self, results: &Results) -> Status {
+        let stopped = say!(self.text, LiveNothingNew);
+        self.service(Service::Reads, results.reads, stopped)
     }
 
     /// The duration of the current or last incident of `service`.
@@ -26,49 +34,33 @@ impl Present<'_> {
         self.result.summary.delays.at(service, self.instant.at)
     }
 
-    fn service(self, service: Service) -> Status {
+    /// `stopped` is the client's word for a time without service.
+    fn service(self, service: Service, interruption: Interruption, stopped: String) -> Status {
         let text = self.text;
         let now = self.instant.at;
         let delay = self.delay(service);
-        let growing = delay.filter(|it| it.is_growing_at(now));
-        let warning = |state| Status::new(Severity::Warning, state);
-        let earlier = || {
-            let delay = describe_delay(text, delay?);
-            Some(say!(text, LiveEarlier, delay))
-        };
+        let earlier = |it| say!(text, LiveEarlier, delay = describe_delay(text, it));
 
-        match (self.history.state(service, now), growing) {
-            (ServiceState::AtReplacedLeader(broker), _) => Status {
-                note: Some(say!(text, LiveReplacedLeader, broker)),
-                ..Status::new(Severity::Loss, say!(text, LiveBeingLost))
+        match (interruption, self.history.longest_wait(service, now)) {
+            (Interruption::Stopped(so_far), _) => Status {
+                state: stopped,
+                counted: so_far.map(|it| describe_delay(text, it)),
+                note: delay.filter(|it| !it.is_growing_at(now)).map(earlier),
             },
-            (_, Some(delay)) if delay.kind == DelayKind::NothingNew => Status {
-                counted: delay.as_shown_at(now).map(|it| describe_delay(text, it)),
-                ..warning(say!(text, LiveNothingNew))
-            },
-            (ServiceState::Stopped(_), Some(delay)) => Status {
-                counted: delay.as_shown_at(now).map(|it| describe_delay(text, it)),
-                ..warning(say!(text, LiveStopped))
-            },
-            (ServiceState::Stopped(_), None) => Status {
-                note: earlier(),
-                ..warning(say!(text, LiveStopped))
-            },
-            (ServiceState::Delayed(wait), _) => {
+            (Interruption::Waiting, Some(wait)) => {
                 // The record's own wait counts until its incident has a duration.
-                let of_incident = delay.filter(|it| it.period.end > Some(now.since(wait)));
-                let note = match of_incident {
+                let note = match delay.filter(|it| it.period.end > Some(now.since(wait))) {
                     Some(delay) => describe_delay(text, delay),
                     None => say!(text, LiveWaited, n = wait.0 / 1_000),
                 };
                 Status {
                     note: Some(note),
-                    ..warning(say!(text, LiveDelayed))
+                    ..Status::new(say!(text, LiveDelayed))
                 }
             }
-            (ServiceState::Running, _) => Status {
-                note: earlier(),
-                ..Status::new(Severity::Good, say!(text, LiveRunning))
+            _ => Status {
+                note: delay.map(earlier),
+                ..Status::new(say!(text, LiveRunning))
             },
         }
     }

@@ -9,7 +9,6 @@ use highwater_i18n::{Key, Text};
 use highwater_summary::trial::SettingsChange;
 
 use super::{at, open, set};
-use crate::explain::ChangeRemark;
 use crate::session::state::CommandError;
 use crate::session::{Command, Session, naming};
 use crate::toggle::Toggle;
@@ -215,12 +214,8 @@ fn a_new_comparison_forgets_the_earlier_b() {
 fn elr_without_effect_on_an_old_release_is_blamed_on_the_release() {
     let mut session = Session::from_link("?script=0_produce&version=0.10&v=1");
     session.apply(with("elr", "off"));
-    assert_matches!(
-            &session.reply.remark,
-            Some(ChangeRemark::NoEffect(it)) if it.reason == Key::NoEffectNoElr,
-        "{:?}",
-        session.reply.remark
-    );
+    let reason = session.no_effect().map(|it| it.reason);
+    assert_eq!(reason, Some(Key::NoEffectNoElr));
 }
 
 #[test]

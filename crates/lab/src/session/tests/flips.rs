@@ -6,7 +6,6 @@ use highwater_summary::answer::Data;
 
 use super::guidance::flips;
 use super::*;
-use crate::explain::ChangeReply;
 use crate::short_answer::ShortAnswer;
 use crate::toggle::Toggle;
 
@@ -148,7 +147,7 @@ fn nine_in_ten_flips_of_the_library_get_a_mechanism() {
             changed += 1;
             explained += usize::from(flip.mechanism.is_some());
 
-            assert_eq!(*flipped.reply(), Default::default(), "{}", entry.id);
+            assert_eq!(flipped.no_effect(), None, "{}", entry.id);
             assert!(reply(&flipped).split(' ').count() <= 40, "{}", entry.id);
             for text in &languages {
                 assert!(!flipped.flip_reply(text).concat().contains(['{', '}']));
@@ -261,7 +260,7 @@ fn a_flip_that_only_postpones_the_loss_has_no_reply() {
     whole.apply(set("elr", "on"));
     assert_eq!(whole.result().answer().data, Data::NothingLostYet);
     assert_eq!(reply(&whole), "");
-    assert_eq!(*whole.reply(), ChangeReply::default());
+    assert_eq!(whole.no_effect(), None);
     whole.apply(set("elr", "off"));
     assert_eq!(reply(&whole), "");
 
@@ -271,4 +270,19 @@ fn a_flip_that_only_postpones_the_loss_has_no_reply() {
         live.apply(set("elr", "on"));
         assert_eq!(reply(&live), "");
     }
+}
+
+#[test]
+fn another_outage_or_an_earlier_lasting_one_is_an_effect() {
+    let mut twice = open(
+        "set client=java acks=1 min.insync.replicas=1\nat 0 traffic every 500ms for 60s\n\
+         at 3s kill 2\nat 14s stop 3\nat 20s kill 1\nat 40s start 1",
+    );
+    twice.apply(set("acks", "all"));
+    expect!["With acks=all, acks waited for broker 2, which was still in the ISR. Writes stop 2 times instead of 1."].assert_eq(&reply(&twice));
+
+    let mut earlier =
+        open("set client=java\nat 0 traffic every 500ms for 40s\nat 3s stop 3\nat 20s stop 2");
+    earlier.apply(set("min.insync.replicas", "3"));
+    expect!["With min.insync.replicas=3, only 2 brokers were left in sync, too few for an ack. Every acked record had at least 3 copies, but writes stay stopped from 3 s instead of 20 s."].assert_eq(&reply(&earlier));
 }

@@ -1,13 +1,13 @@
 //! The front page, scenario names, and the explanations of the toggles.
 
-use std::assert_matches;
-
+use expect_test::expect;
 use highwater_i18n::{Key, Text, prevention};
 use highwater_summary::Part;
-use highwater_summary::prevention::Prevention;
+use highwater_summary::answer::Data;
+use highwater_summary::prevention::{Prevention, Remedy, main_costs};
+use highwater_summary::results::{Effect, Harm};
 
 use super::*;
-use crate::explain::{AckedLoss, ChangeRemark};
 use crate::link::query_or_front_page;
 use crate::session::naming;
 use crate::toggle::Toggle;
@@ -28,12 +28,9 @@ pub(super) fn flips(session: &Session, toggle: Toggle) -> Vec<Session> {
         .collect()
 }
 
-/// The reason that the session gives for "Same outcome".
+/// The reason that the session gives for "Same result".
 fn no_effect(session: &Session) -> Option<Key> {
-    match session.reply().remark.as_ref()? {
-        ChangeRemark::NoEffect(note) => Some(note.reason),
-        _ => None,
-    }
+    Some(session.no_effect()?.reason)
 }
 
 /// Changes a setting together with one that has no effect, so that the change is no flip.
@@ -43,89 +40,43 @@ fn change_with_another(session: &mut Session, name: &str, value: &str) {
 }
 
 #[test]
-fn the_remark_says_what_became_of_the_record() {
-    let text = Text::english();
-    let remark = |mut session: Session, name, value| {
-        change_with_another(&mut session, name, value);
-        match session.reply().remark.as_ref()? {
-            ChangeRemark::Prevented(problem, costs) => Some(
-                prevention::describe_prevented_problem(&text, problem, costs),
-            ),
-            _ => None,
-        }
-    };
-    let front = || Session::new("four-toggles");
-    assert_eq!(remark(front(), "acks", "1"), None);
-    assert_eq!(
-        [
-            remark(front(), "elr", "on"),
-            remark(front(), "unclean", "false"),
-            remark(front(), "min.insync.replicas", "3"),
-            remark(Session::new("gc-pause"), "acks", "all"),
-        ]
-        .map(Option::unwrap_or_default),
-        [
-            "m2 is saved.",
-            "m2 is saved. The cost: writes and reads stay stopped.",
-            "m2 is refused, not saved. The cost: writes stay stopped.",
-            "m2 is still missing, but the producer gets an error.",
-        ]
-    );
-}
-
-#[test]
-fn a_flip_that_changes_no_result_names_a_record_that_it_affects() {
-    let mut session = open(
-        "set client=java acks=1\nat 0 produce\nat 1.4s produce\nat 2.8s kill 1\nat 12.2s produce\nat 13.6s start 1",
-    );
-    session.apply(set("min.insync.replicas", "3"));
-    let Some(ChangeRemark::Record(change)) = session.reply().remark else {
-        panic!("{:?}", session.reply());
-    };
-    assert_eq!(
-        prevention::describe_record_change(&Text::english(), change),
-        "The answer is unchanged, but m3 stays hidden for 1.4 s instead of 2 ms."
-    );
-}
-
-#[test]
-fn the_reply_first_says_whether_an_acked_record_is_lost() {
+fn any_change_of_settings_gets_its_effects_and_a_fix_its_costs() {
     let stalled = |acks| {
         open(&format!(
             "set client=java acks={acks}\ntraffic every 500ms for 30s\nat 3.2s pause-fetch 2\nat 7.2s kill 1"
         ))
     };
     let story = || Session::new("four-toggles");
-    for (mut session, name, value, expected) in [
-        (stalled("1"), "acks", "all", "No acked record is lost now."),
-        (
-            stalled("1"),
-            "elr",
-            "off",
-            "7 acked records are still lost.",
-        ),
-        (stalled("all"), "acks", "1", "Now 7 acked records are lost."),
-        (stalled("all"), "elr", "off", ""),
-        (
-            story(),
-            "acks",
-            "0",
-            "No acked record is lost, but 2 records are lost without an ack.",
-        ),
-        (
-            story(),
-            "unclean",
-            "false",
-            "No acked record is lost so far.",
-        ),
+
+    let mut replies = String::new();
+    for (mut session, name, value) in [
+        (story(), "elr", "on"),
+        (story(), "unclean", "false"),
+        (story(), "min.insync.replicas", "3"),
+        (story(), "acks", "0"),
+        (Session::new("gc-pause"), "acks", "all"),
+        (stalled("1"), "acks", "all"),
+        (stalled("all"), "acks", "1"),
+        (stalled("1"), "elr", "off"),
     ] {
         change_with_another(&mut session, name, value);
-        let words = session.reply().loss.map(|it| it.describe(&Text::english()));
-        assert_eq!(words.unwrap_or_default(), expected, "{name}={value}");
+        let reply = session.flip_reply(&Text::english()).join(" ");
+        replies += format!("{name}={value}: {reply}").trim_end();
+        replies += "\n";
 
         session.apply(Command::Undo);
-        assert_eq!(session.reply().loss, None);
+        assert_eq!(session.flip(), None);
     }
+    expect![[r#"
+        elr=on: With this change, nothing is lost.
+        unclean=false: With this change, nothing is lost so far. The cost: writes and reads stay stopped.
+        min.insync.replicas=3: With this change, nothing is lost. The cost: m2 is refused instead and writes stay stopped.
+        acks=0: With this change, no send fails, but 2 records are lost instead of 1.
+        acks=all: With this change, nothing is lost. The cost: m2 fails with an error instead.
+        acks=all: With this change, nothing is lost. The cost: writes stop for 12.6 s instead of 8.6 s.
+        acks=1: With this change, writes stop for 8.6 s instead of 12.6 s, but 7 records are lost.
+        elr=off:
+    "#]].assert_eq(&replies);
 }
 
 #[test]
@@ -134,19 +85,45 @@ fn no_reply_contradicts_the_final_log() {
     for entry in test_sample::of(library::entries()) {
         let session = Session::new(entry.id);
         for flipped in Toggle::ALL.into_iter().flat_map(|it| flips(&session, it)) {
-            let records = flipped.result().verdict.records.iter();
-            let missing = records
-                .filter(|it| it.acknowledged.is_some() && !it.in_final_log && it.deleted.is_none());
-            let said = match flipped.reply().loss {
-                Some(AckedLoss::Remains(n) | AckedLoss::Begins(n)) => n,
-                Some(AckedLoss::Ends | AckedLoss::OnlyUnacked(_)) => 0,
-                Some(AckedLoss::Undecided) | None => continue,
+            let Some(Effect::Harm {
+                harm: Harm::Lost,
+                after: 0,
+                ..
+            }) = flipped.flip().and_then(|flip| flip.gain())
+            else {
+                continue;
             };
-            assert_eq!(said, missing.count(), "{}", flipped.text());
+            if flipped.result().answer().data == Data::NothingLostYet {
+                continue;
+            }
+
+            let mut records = flipped.result().verdict.records.iter();
+            let is_missing = records
+                .any(|it| it.acknowledged.is_some() && !it.in_final_log && it.deleted.is_none());
+            assert!(!is_missing, "{}", flipped.text());
             checked += 1;
         }
     }
     assert!(checked > 0 || test_sample::is_active());
+}
+
+/// Asserts that the reply to the fix that was just applied has a gain, and the fix's costs or a price.
+fn assert_reply_to_fix(session: &Session, remedy: &Remedy) {
+    let text = Text::english();
+    let flip = session.flip();
+    let flip = flip.unwrap_or_else(|| panic!("{:?}: {}", remedy.change, session.text()));
+    assert!(
+        flip.gain().is_some(),
+        "{:?}: {}",
+        remedy.change,
+        session.text()
+    );
+
+    let needs_costs = !session.has_flip() || (flip.price().is_none() && !remedy.is_trade_off);
+    if needs_costs && !remedy.costs.is_empty() {
+        let costs = prevention::describe_costs(&text, main_costs(&remedy.costs));
+        assert_eq!(session.flip_reply(&text).last(), Some(&costs));
+    }
 }
 
 #[test]
@@ -157,12 +134,8 @@ fn a_listed_change_applies_as_one_edit_and_gives_the_listed_answer() {
         let before = session.result().clone();
         let found = Prevention::of(before.analyzed());
         for remedy in found.into_iter().flat_map(|found| found.remedies) {
-            let is_flip = Toggle::changed_by(&remedy.change).is_some();
-            session.apply(Command::ChangeSettings(remedy.change));
-            assert!(
-                (is_flip && session.flip().is_some_and(|flip| flip.gain.is_some()))
-                    || matches!(&session.reply().remark, Some(ChangeRemark::Prevented(_, costs)) if *costs == remedy.costs)
-            );
+            session.apply(Command::ChangeSettings(remedy.change.clone()));
+            assert_reply_to_fix(&session, &remedy);
             let reopened = Session::from_link(&session.link(None));
             assert_eq!(*reopened.result().answer(), remedy.answer, "{}", entry.id);
             session.apply(Command::Undo);
@@ -187,10 +160,7 @@ fn a_remedy_edits_a_config_step_and_keeps_the_other_lines() {
             .text
             .ends_with("# Too high\nthen config min.insync.replicas=1\nthen produce\n")
     );
-    assert_matches!(
-        &session.reply().remark,
-        Some(ChangeRemark::Prevented(_, costs)) if *costs == remedy.costs
-    );
+    assert_reply_to_fix(&session, remedy);
     session.apply(Command::Undo);
     assert_eq!(&*session.text, text);
 }
@@ -248,9 +218,7 @@ fn every_flip_in_the_library_changes_the_verdict_or_says_why_not() {
                 let after = flipped.result().headline(&text);
                 let answers = [&session, &flipped].map(|each| each.result().answer());
                 assert!(
-                    before != after
-                        || answers[0] != answers[1]
-                        || flipped.reply().remark.as_ref().is_some(),
+                    before != after || answers[0] != answers[1] || flipped.no_effect().is_some(),
                     "{} {toggle:?}",
                     entry.id
                 );
@@ -298,7 +266,7 @@ fn the_reason_for_no_effect_follows_from_the_run() {
         session.apply(set(name, value));
         assert_eq!(no_effect(&session), Some(reason), "{script}");
         session.apply(Command::Undo);
-        assert_eq!(session.reply().remark.as_ref(), None);
+        assert_eq!(session.no_effect(), None);
         session.apply(Command::Compare(SettingsChange::of(name, value)));
         assert_eq!(no_effect(&session), Some(reason), "B of {script}");
     }

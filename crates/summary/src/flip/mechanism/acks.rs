@@ -6,8 +6,9 @@ use highwater_core::sim::RecordVerdict;
 use highwater_core::sim::impact::Delivery;
 
 use super::{Mechanism, Pair, Recourse, Trouble, most};
-use crate::flip::{Effect, Harm, KnownRun};
+use crate::flip::KnownRun;
 use crate::interval::{total_length, within};
+use crate::results::{Effect, Harm};
 use crate::{Service, WaitReason};
 
 pub(super) fn explain(pair: Pair<'_>, effect: Effect) -> Option<Mechanism> {

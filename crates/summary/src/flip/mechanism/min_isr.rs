@@ -8,8 +8,9 @@ use highwater_core::sim::RecordVerdict;
 
 use super::{Mechanism, Pair, Trouble, most};
 use crate::Service;
-use crate::flip::{Effect, Harm, KnownRun};
+use crate::flip::KnownRun;
 use crate::interval::{total_length, within};
+use crate::results::{Effect, Harm};
 use crate::trial::config_steps;
 
 pub(super) fn explain(pair: Pair<'_>, effect: Effect) -> Option<Mechanism> {

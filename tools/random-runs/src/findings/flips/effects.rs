@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use highwater_core::kafka::event::{EventKind, Outcome};
 use highwater_core::kafka::settings::Acks;
 use highwater_i18n::impact::duration;
-use highwater_summary::flip::{Effect, Harm, Interruption};
+use highwater_summary::results::{Effect, Harm, Interruption};
 use highwater_summary::{DelayKind, LONG_WAIT, Part, Service, Severity};
 
 use super::Side;
