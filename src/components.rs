@@ -7,6 +7,7 @@ pub mod dialog;
 pub mod field_list;
 pub mod footer;
 pub mod header;
+pub mod hint;
 pub mod inline_code;
 pub mod inspector;
 pub mod job;

@@ -21,18 +21,18 @@ const WORDS = {
 const group = (page: Page, name: string) => page.getByRole("group", { name, exact: true });
 
 for (const [lang, words] of Object.entries(WORDS)) {
-  test(`the first screen of a running cluster has the result and the stage, and if it is wide the toggles and the charts, in ${lang}`, async ({ page }) => {
+  test(`the first screen of a running cluster has the result, the toggles and the stage, and if it is wide the charts, in ${lang}`, async ({ page }) => {
     await open(page, `${TRAFFIC}&at=5000&live=on&lang=${lang}`);
     const result = page.getByRole("status", { name: words.verdict, exact: true }).getByRole("strong");
     const brokers = [1, 2, 3].map((id) => page.getByRole("group", { name: `${words.broker} ${id}` }));
     const toggles = [0, 1, 2, 3].map((index) => page.getByRole("radiogroup").nth(index));
     const charts = page.getByRole("tabpanel").getByRole("slider");
-    const wideParts = [...toggles, stageSentence(page), group(page, words.cluster), charts];
+    const wideParts = [stageSentence(page), group(page, words.cluster), charts];
 
     for (const size of [DESKTOP, LAPTOP, PHONE]) {
       await page.setViewportSize(size);
       const player = group(page, words.player);
-      for (const part of [result, ...brokers, player, ...(size === PHONE ? [] : wideParts)]) await expect(part, `${part} at ${size.width} px`).toBeInViewport(WHOLE);
+      for (const part of [result, ...toggles, ...brokers, player, ...(size === PHONE ? [] : wideParts)]) await expect(part, `${part} at ${size.width} px`).toBeInViewport(WHOLE);
       for (const name of words.charts) await expect(charts.getByText(name, { exact: true })).toBeVisible();
 
       // The player stays in view by lying over whatever is too tall.
@@ -52,7 +52,7 @@ test("the hints lead to a loss and to the flip that prevents it, by keyboard alo
   await open(page, `${TRAFFIC}#autoplay`);
   await clock.advance(1_000);
 
-  await expect(hint(page)).toContainText("To lose records, first set acks to 1.");
+  await expect(hint(page)).toContainText("To lose records, first set acks=1");
   await tabTo(toggle(page, "acks", "all"));
   await page.keyboard.press("ArrowLeft");
 
@@ -67,7 +67,7 @@ test("the hints lead to a loss and to the flip that prevents it, by keyboard alo
   await clock.advance(12_000);
 
   await expect(verdict(page).getByRole("strong")).toHaveText(/^\d+\srecords lost$/);
-  await expect(hint(page)).toHaveText("Now set acks to all, to replay this incident.");
+  await expect(hint(page)).toHaveText("Now replay this incident with acks=all");
   await tabTo(toggle(page, "acks", "1"), "Shift+Tab");
   await page.keyboard.press("ArrowRight");
 

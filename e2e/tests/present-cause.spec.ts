@@ -26,7 +26,7 @@ async function seek(page: Page, seconds: number): Promise<void> {
 test("the hint suggests a fault, the reason explains it, and the charts stay in place @phone", async ({ page }) => {
   await cue(page, PAUSED_FOLLOWER);
   await seek(page, 2);
-  await expect(hint(page)).toHaveText("Try crashing the leader, or stalling a follower. To lose records, first set acks to 1.");
+  await expect(hint(page)).toHaveText("Try crashing the leader, or stalling a follower. To lose records, first set acks=1");
   await expect(hint(page)).toBeInViewport({ ratio: 0.99 });
   const distance = async () => (await box(timelines(page))).y - (await box(card(page, "Producer"))).y;
   const before = await distance();

@@ -11,12 +11,12 @@ const line = (scope: Page | FrameLocator) => scope.locator(".prevention");
 test("a click applies a change, and Undo takes it back @phone", async ({ page }) => {
   await open(page, LAB);
   await expect(line(page).getByRole("button")).toHaveText(["ELR on", "Unclean election off"]);
-  await expect(line(page)).toContainText("Unclean election off (writes and reads stay stopped)");
+  await expect(line(page)).toHaveText("Try: ELR on Unclean election off");
   await expectAccessible(page);
   await button(line(page), "ELR on").click();
   await expect(toggle(page, "ELR", "on")).toBeChecked();
   await expect(verdict(page)).toContainText(/With ELR on, .* Nothing is lost\. Undo/);
-  await expect(line(page)).toContainText("Failed sends would be prevented by:");
+  await expect(line(page)).toContainText("Try: retries");
   await expect(button(verdict(page), "Undo")).toBeFocused();
   await page.keyboard.press("Enter");
   await expect(toggle(page, "ELR", "off")).toBeChecked();
@@ -46,11 +46,13 @@ test("the line names a fix, however long the answer above it is @phone", async (
   await expect(line(page).getByRole("button").first()).toBeVisible();
 });
 
-test("a click also edits the config step that would undo the change", async ({ page }) => {
+test("a trade-off is only in Full verdict, and a click also edits the config step that would undo it", async ({ page }) => {
   const script = "set version=3.2 rf=1 min.isr=1\nthen config min.insync.replicas=2\nthen produce";
   await open(page, `?${new URLSearchParams({ script, v: "1" })}`);
-  await button(line(page), "min.insync.replicas=1, also in the script's config steps").click();
-  await expect(page.getByText("Writes no longer stay stopped.")).toBeVisible();
+  await expect(line(page)).toHaveAttribute("aria-busy", "false");
+  await expect(line(page)).not.toContainText("min.insync.replicas=1");
+  await button(await openFullVerdict(page), "min.insync.replicas=1, also in the script's config steps").click();
+  await expect(presentCause(page)).toHaveText(/^With this change, writes .* The cost: a record may then have one copy/);
   await expect(line(page)).toBeHidden();
 });
 

@@ -13,18 +13,47 @@ use crate::browser::focus;
 use crate::i18n::{use_run_text, use_text};
 use crate::store::{Lab, use_lab};
 
+/// The full verdict has the other safeguards.
+const MAX_SAFEGUARDS: usize = 2;
+
 /// The "Prevented by" line, which lists setting changes that would have avoided the run's
-/// [`Problem`], such as lost records. Its space is reserved during the search and during playback,
-/// so that the layout does not shift. Live play leaves it out, because even its space tells of a
-/// problem.
+/// [`Problem`], such as lost records, with their costs.
 #[component]
-pub fn PreventedByLine(
-    /// Lists only this many fixes.
-    #[prop(default = usize::MAX)]
-    limit: usize,
-) -> impl IntoView {
-    let lab = use_lab();
+pub fn PreventedByLine() -> impl IntoView {
     let text = use_run_text();
+    fixes_line(Box::new(move |problem, found| match found {
+        Some(found) => {
+            let lines = prevention::remedy_lines(&text.get(), found).into_iter();
+            lines.map(remedy_line).collect_view().into_any()
+        }
+        None => view! { <b>{prevention::safeguards_heading(&text.get(), problem)}</b> }.into_any(),
+    }))
+}
+
+/// The lab's line of fixes, which only names the safeguards.
+#[component]
+pub fn SafeguardsLine() -> impl IntoView {
+    let text = use_text();
+    fixes_line(Box::new(move |_, found| {
+        let remedies = found.into_iter().flat_map(|it| &it.remedies);
+        let safeguards = remedies.filter(|it| !it.is_trade_off).take(MAX_SAFEGUARDS);
+        let links: Vec<_> = safeguards
+            .map(|remedy| view! { <span>{remedy_link(remedy)}</span>" " })
+            .collect();
+        let heading = say!(text, PreventionTry, list = "");
+        (!links.is_empty())
+            .then(|| view! { <b>{heading}</b>{links} })
+            .into_any()
+    }))
+}
+
+/// Shows a run's problem, and the fixes once the search has found them.
+type FixesView = Box<dyn Fn(&Problem, Option<&Prevention>) -> AnyView + Send>;
+
+/// The line's space is reserved during the search and during playback, so that the layout does not
+/// shift. Live play leaves it out, because even its space tells of a problem.
+fn fixes_line(content: FixesView) -> impl IntoView {
+    let lab = use_lab();
 
     let is_allowed = lab.select(|session| {
         session.until().is_none()
@@ -37,15 +66,9 @@ pub fn PreventedByLine(
     let progress = lab.select(Session::progress);
 
     let found = use_prevention_search(lab, is_shown);
-    let lines = move || match (found.get(), problem.get()) {
-        (Some(mut found), _) => {
-            found.remedies.truncate(limit);
-            let lines = prevention::remedy_lines(&text.get(), &found).into_iter();
-            lines.map(remedy_line).collect_view().into_any()
-        }
-        (None, problem) => problem
-            .map(|problem| view! { <b>{prevention::safeguards_heading(&text.get(), &problem)}</b> })
-            .into_any(),
+    let content = move || {
+        let problem = problem.get().filter(|_| is_shown.get())?;
+        Some(content(&problem, found.read().as_ref()))
     };
 
     view! {
@@ -55,16 +78,19 @@ pub fn PreventedByLine(
             hidden=move || !is_shown.get()
             aria-busy=move || found.read().is_none().to_string()
         >
-            {move || is_shown.get().then(lines)}
+            {content}
         </p>
     }
 }
 
 fn remedy_line(line: RemedyLine<'_>) -> impl IntoView + use<> {
-    let remedies = line
-        .remedies
-        .iter()
-        .map(|remedy| view! { <RemedyItem remedy=remedy.clone() /> });
+    let text = use_run_text().get_untracked();
+    let remedies = line.remedies.iter().map(|remedy| {
+        let costs = prevention::side_effects_note(&text, remedy);
+        let costs =
+            (!costs.is_empty()).then(|| view! { <span class="prevention-cost">{costs}</span> });
+        view! { <span>{remedy_link(remedy)}{costs}</span>" " }
+    });
     view! {
         <b>{line.heading}</b>
         {remedies.collect_view()}
@@ -112,34 +138,22 @@ fn use_prevention_search(lab: Lab, is_wanted: Memo<bool>) -> Memo<Option<Prevent
     found
 }
 
-/// Shows a button that applies a suggested setting change, followed by the drawbacks of that
-/// change.
-#[component]
-fn RemedyItem(remedy: Remedy) -> impl IntoView {
+/// A button that applies a suggested change of settings.
+fn remedy_link(remedy: &Remedy) -> impl IntoView + use<> {
     let lab = use_lab();
     let text = use_text();
-    let label = prevention::describe_remedy_settings(text, &remedy);
-    let costs = prevention::side_effects_note(&use_run_text().get_untracked(), &remedy);
+    let label = prevention::describe_remedy_settings(text, remedy);
+    let settings = kafka_names::settings(text, remedy.change.pairs());
+    let title = say!(text, PreventionApply, settings);
 
-    let change = remedy.change;
-    let title = say!(
-        text,
-        PreventionApply,
-        settings = kafka_names::settings(text, change.pairs())
-    );
+    let command = if remedy.edits_config_steps {
+        Command::ChangeSettingsAndSteps(remedy.change.clone())
+    } else {
+        Command::ChangeSettings(remedy.change.clone())
+    };
     let apply = move |_| {
-        lab.dispatch(if remedy.edits_config_steps {
-            Command::ChangeSettingsAndSteps(change.clone())
-        } else {
-            Command::ChangeSettings(change.clone())
-        });
+        lab.dispatch(command.clone());
         focus::after_render(UNDO_BUTTON_ID);
     };
-
-    let costs = (!costs.is_empty()).then(|| view! { <span class="prevention-cost">{costs}</span> });
-    view! {
-        <span>
-            <button type="button" class="link" title=title on:click=apply>{label}</button>{costs}
-        </span>" "
-    }
+    view! { <button type="button" class="link" title=title on:click=apply>{label}</button> }
 }

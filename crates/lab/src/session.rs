@@ -30,7 +30,7 @@ pub mod outcomes;
 pub mod playback;
 pub mod present;
 mod prompt;
-mod recipe;
+pub mod recipe;
 mod record_rows;
 mod run_cache;
 pub mod run_names;

@@ -36,7 +36,7 @@ impl ShortAnswer {
         };
 
         let reason = match &flip {
-            Some(flip) => session.describe_flip(text, flip),
+            Some(flip) => reply(text, session, flip, part),
             None if session.errors().is_empty() => cause_of_runs(text, session),
             None => Vec::new(),
         };
@@ -64,7 +64,7 @@ impl ShortAnswer {
             && own.answer().reasons != [Finding::Note(NoteFinding::SendHint)];
         let reason = match &flip {
             _ if !has_reason => Vec::new(),
-            Some(flip) => session.describe_flip(text, flip),
+            Some(flip) => reply(text, session, flip, part),
             None => main_statement(text, session, own).into_iter().collect(),
         };
         ShortAnswer {
@@ -119,6 +119,15 @@ fn headline(
         return tile.line(text);
     }
 
+    let n = results.harms.count(Harm::Lost);
+    let lost_before = || {
+        let before = session.run_before_change()?.results(session.present());
+        Some(before.harms.count(Harm::Lost))
+    };
+    if part == Part::Data && n > 0 && lost_before() == Some(n) {
+        return say!(text, AnswerStillLost, n);
+    }
+
     let PartText { name, value, .. } = tile;
     match (part, results.harms.worst()) {
         (Part::Data, None | Some(Harm::MarkerLost | Harm::LogsDiffer)) => {
@@ -149,6 +158,20 @@ fn describe_clients(text: &Text, session: &Session, result: Part) -> String {
             lines.join(" · ")
         }
     }
+}
+
+/// The reply to `flip`. If that is about another tile than a bad result, the result's own cause
+/// comes first, or the reply would pass for it.
+fn reply(text: &Text, session: &Session, flip: &Flip, result: Part) -> Vec<String> {
+    let run = session.compared().map_or(session.result(), |b| &b.result);
+    let is_bad = run.results(session.present()).severity(result) >= Severity::Warning;
+    let cause = if is_bad && flip.part() != result {
+        main_statement(text, session, run)
+    } else {
+        None
+    };
+    let reply = session.describe_flip(text, flip);
+    cause.into_iter().chain(reply).collect()
 }
 
 /// The cause of the session's runs. Runs with different causes get one statement each.

@@ -1,11 +1,13 @@
 //! The lab's short answer and its hint, in a fixed height. The rest is behind one disclosure.
 
 use highwater_i18n::say;
+use highwater_lab::session::recipe::Hint;
 use highwater_lab::short_answer::ShortAnswer;
 use leptos::html::Div;
 use leptos::prelude::*;
 
 use crate::browser::fit::{fold_last, shrink_to_fit, unfold_all};
+use crate::components::hint::HintLine;
 use crate::components::remark::NoEffectRemark;
 use crate::components::verdict::full::FullVerdict;
 use crate::components::verdict::short::{ShortVerdict, use_short_answer};
@@ -14,7 +16,7 @@ use crate::store::use_lab;
 
 #[component]
 pub fn RunningAnswer(
-    hint: Memo<Option<String>>,
+    hint: Memo<Option<Hint>>,
     /// Whether the reader has opened the disclosure.
     is_open: RwSignal<bool>,
 ) -> impl IntoView {
@@ -51,7 +53,7 @@ pub fn RunningAnswer(
                     {label}
                 </button>
             </ShortVerdict>
-            <p class="lab-hint" role="status" aria-label=say!(text, RecipeLabel)>{hint}</p>
+            <HintLine hint />
         </div>
         <Show when=move || is_open.get()>
             <div class="verdict" class:verdict-pair=move || lab.run_b.read().is_some()>

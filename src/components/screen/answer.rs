@@ -22,17 +22,11 @@ const OPEN_BUTTON_ID: &str = "open-verdict";
 /// The answer, followed by `children`. It has a room of its own, so that no change of its words
 /// moves a control.
 #[component]
-pub fn Answer(
-    /// Stands above the answer.
-    #[prop(optional, into)]
-    notices: ViewFn,
-    #[prop(optional)] children: Option<Children>,
-) -> impl IntoView {
+pub fn Answer(#[prop(optional)] children: Option<Children>) -> impl IntoView {
     let lab = use_lab();
     let text = use_text();
     let answer = use_short_answer(move |session| ShortAnswer::for_lab(text, session));
-    let progress = lab.select(|session| (!session.is_live()).then(|| session.progress()));
-    let is_settled = move || progress.get().is_some_and(|it| it != Progress::Playing);
+    let is_forecast = lab.select(|it| !it.is_live() && it.progress() != Progress::Finished);
     let is_open = RwSignal::new(false);
     let close = Callback::new(move |()| {
         is_open.set(false);
@@ -41,9 +35,7 @@ pub fn Answer(
 
     view! {
         <div class="lab-answer">
-            {notices.run()}
-            <RunWarnings only=WarningSeverity::Warning />
-            <Show when=move || progress.get() == Some(Progress::Midway)>
+            <Show when=move || is_forecast.get()>
                 <small class="verdict-label">{say!(text, EndResultAhead)}</small>
             </Show>
             <ShortVerdict answer>
@@ -57,7 +49,8 @@ pub fn Answer(
                     {say!(text, VerdictExpand)}
                 </button>
             </ShortVerdict>
-            <Show when=is_settled><NoEffectRemark /></Show>
+            <RunWarnings only=WarningSeverity::Warning />
+            <NoEffectRemark />
             {children.map(|children| children())}
         </div>
         <Show when=move || is_open.get()><VerdictDialog on_close=close /></Show>

@@ -4,7 +4,7 @@ use highwater_diagram::side::Side;
 use highwater_diagram::with_non_breaking_durations;
 use highwater_i18n::say;
 use highwater_lab::session::Session;
-use highwater_lab::session::playback::Progress;
+use highwater_lab::session::run_names::differing_settings;
 use highwater_lab::short_answer::ShortAnswer;
 use leptos::prelude::*;
 
@@ -24,27 +24,28 @@ pub fn use_short_answer(
     })
 }
 
-/// The result, the clients and the reason, followed by `children`. While a run plays that is not
-/// live, it keeps its room but says nothing.
+/// The result, the clients and the reason, followed by `children`.
 #[component]
 pub fn ShortVerdict(answer: Memo<ShortAnswer>, children: Children) -> impl IntoView {
     let lab = use_lab();
     let text = use_text();
-    let is_waiting = lab.select(|it| !it.is_live() && it.progress() == Progress::Playing);
+    let run_names = lab.select(move |session| differing_settings(text, session));
 
     let results = Memo::new(move |_| answer.read().results.clone());
     let lines = move || {
-        let results = results.get();
-        let is_pair = results.len() > 1;
+        let names = run_names.get();
         let line = |(side, (words, severity)): (Side, (String, _))| {
+            let name = names.as_ref().map(|names| {
+                view! { <b class="run-letter">{side.letter()}</b>" "<small>{names[side].clone()}</small>" " }
+            });
             view! {
                 <p class=format!("verdict-result {}", severity_class(severity))>
-                    {is_pair.then(|| view! { <b class="run-letter">{side.letter()}</b>" " })}
+                    {name}
                     <strong>{with_non_breaking_durations(&words)}</strong>
                 </p>
             }
         };
-        Side::enumerate(results).map(line).collect_view()
+        Side::enumerate(results.get()).map(line).collect_view()
     };
     let clients = Memo::new(move |_| with_non_breaking_durations(&answer.read().clients));
 
@@ -71,7 +72,6 @@ pub fn ShortVerdict(answer: Memo<ShortAnswer>, children: Children) -> impl IntoV
     view! {
         <div
             class="verdict-brief"
-            class:verdict-waiting=is_waiting
             class:verdict-live=lab.is_live
             role="status"
             aria-label=say!(text, VerdictLabel)

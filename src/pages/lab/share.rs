@@ -2,6 +2,7 @@
 //! the figures that links and pictures bring to it.
 
 use highwater_i18n::say;
+use highwater_lab::link::widget::caption_lines;
 use highwater_lab::link::{CORRECTIONS, DetailView, LinkedTab};
 use highwater_lab::session::Session;
 use highwater_lab::snippet::{Draft, Drafts, EmbedForm, FigureKind};
@@ -93,12 +94,14 @@ pub fn FigureNotice() -> impl IntoView {
             say!(text, FullStop, sentence)
         });
         let names = text.sentences(names);
+        let lines = caption_lines(&figure.caption).into_iter();
+        let lines = lines.map(|line| view! { <span class="share-caption">{line}" "</span> });
 
         Some(view! {
             <div class="lab-row share-opened">
                 <span>
                     <b hidden=figure.caption.is_empty()>{label}</b>" "
-                    {figure.caption.clone()}" "{names}
+                    {lines.collect_view()}{names}
                 </span>
                 <button
                     type="button"

@@ -9,13 +9,11 @@ use leptos::prelude::*;
 use super::comparison::{CLOSE_B_ID, CommandButton};
 use super::share::FigureNotice;
 use super::state::{Modal, use_page};
-use crate::components::prevention::PreventedByLine;
+use crate::components::hint::HintLine;
+use crate::components::prevention::SafeguardsLine;
 use crate::components::screen::answer::Answer;
 use crate::components::toggles::Toggles;
 use crate::i18n::use_text;
-
-/// The full verdict has the other fixes.
-const MAX_FIXES: usize = 2;
 
 #[component]
 pub fn Sidebar() -> impl IntoView {
@@ -57,26 +55,21 @@ pub fn Sidebar() -> impl IntoView {
     }
 }
 
-/// The answer, with the fixes or a hint.
+/// The answer, with the fixes or a hint, and then the notes on where the scenario is from.
 #[component]
 fn LabAnswer() -> impl IntoView {
     let lab = use_page().lab;
     let text = use_text();
-    let has_errors = lab.select(|session| !session.errors().is_empty());
     let hint = lab.select(move |session| session.hint(text, Buttons::of(&Button::ALL), true));
 
-    let notices = move || {
-        view! {
+    view! {
+        <Answer>
+            <SafeguardsLine />
+            <HintLine hint />
             <FigureNotice />
             <Show when=move || lab.with_content(naming::is_shortened)>
                 <p class="quiet" role="note">{say!(text, ScenarioShortened)}</p>
             </Show>
-        }
-    };
-    view! {
-        <Answer notices>
-            <Show when=move || !has_errors.get()><PreventedByLine limit=MAX_FIXES /></Show>
-            <p class="lab-hint" role="status" aria-label=say!(text, RecipeLabel)>{hint}</p>
         </Answer>
     }
 }

@@ -1,4 +1,4 @@
-//! The part of a link that reopens live play: paused at the same instant, with the same flip.
+//! The parts of a link that reopen the last flip, and live play paused at the same instant.
 
 use std::sync::Arc;
 
@@ -26,8 +26,13 @@ impl Session {
         }
     }
 
-    /// Adds the present to a link's `view`, during live play.
+    /// Adds the last flip to a link's `view`, and during live play the present.
     pub(super) fn encode_live_play(&self, view: &mut View) {
+        view.before_flip = self.before_flip.as_ref().and_then(|flip| {
+            let toggle = flip.toggle?;
+            Some((toggle, toggle.value(flip.result.script.settings())))
+        });
+
         let Some(now) = self.present() else {
             return;
         };
@@ -35,10 +40,6 @@ impl Session {
         view.playhead = Some(Playhead::At(now.at.0, now.position));
         view.is_live = true;
         view.record = self.selected().map(Some);
-        view.before_flip = self.before_flip.as_ref().and_then(|flip| {
-            let toggle = flip.toggle?;
-            Some((toggle, toggle.value(flip.result.script.settings())))
-        });
     }
 
     /// Pauses live play at the link's playhead, or else at the start, if the link asks for that.
@@ -81,10 +82,6 @@ impl Session {
                 return None;
             }
         };
-        if !self.plays_live() {
-            read.refuse(&name, &value, widget::TRAFFIC_STEP, None);
-            return None;
-        }
         // In a comparison, the tiles already have a second value.
         if self.compared.is_some() {
             return None;

@@ -81,8 +81,8 @@ fn each_mechanism_is_told_in_both_directions() {
           With acks=0, the producer never learned that sends did not get through. 172 records are lost.
           With acks=all, the producer noticed that sends did not get through. Nothing is lost.
         lost-ack
-          With acks=0, the producer expects no ack, so it never retries. No record is duplicated, but nothing is confirmed.
-          With acks=all, the producer retries a send that gets no ack. Writes are confirmed, but 1 record is duplicated.
+          With acks=0, the producer expects no ack, so it never retries. No record is duplicated, but the producer gets no acks.
+          With acks=all, the producer retries a send that gets no ack. The producer gets acks, but 1 record is duplicated.
         follower-stops-at-min-isr-3
           With acks=1, the leader takes writes even while the ISR is below its minimum. Writes do not stop, but an acked record had only 1 copy.
           With acks=all, the leader refuses writes while the ISR is below its minimum. Every acked record had at least 3 copies, but writes stay stopped.
@@ -221,7 +221,7 @@ fn the_result_is_the_worst_tile_or_the_one_that_a_flip_changed() {
     expect![[r#"
         m2 lost after its ack | Writes and reads: stopped for 10.1 s | Unclean election made broker 2 the leader although it did not have m2. Broker 3 had m2, but it had left the ISR, and ELR was off.
         Nothing lost | Writes and reads: stopped for 10.1 s | With ELR on, broker 3 stayed eligible after it left the ISR, and was elected. Nothing is lost.
-        Writes: still stopped | Reads: still stopped | With unclean election off, the controller waited rather than elect out-of-sync broker 2. Nothing is lost so far, but writes stay stopped.
+        Writes: still stopped | Reads: still stopped | Writes and reads have been stopped since 30 ms: no leader can now be elected without broker 1, the last in the ISR (unclean.leader.election.enable=false); broker 3 was passed over because it had left the ISR, and ELR was off. With unclean election off, the controller waited rather than elect out-of-sync broker 2. Nothing is lost so far, but writes stay stopped.
         Writes: stopped for 10.9 s | Reads: up to 10.7 s late | Broker 3 stalled, and writes and reads waited for it to leave the ISR (replica.lag.time.max.ms = 10 s, checked every 5 s).
         m1 duplicated | Writes and reads: never stopped | The producer resent a write that was already in the log, and without enable.idempotence the leader cannot recognize a retry.
         No loss up to now | Writes and reads: running | With acks=1, the leader acknowledges a write without waiting for any follower.
@@ -285,4 +285,29 @@ fn another_outage_or_an_earlier_lasting_one_is_an_effect() {
         open("set client=java\nat 0 traffic every 500ms for 40s\nat 3s stop 3\nat 20s stop 2");
     earlier.apply(set("min.insync.replicas", "3"));
     expect!["With min.insync.replicas=3, only 2 brokers were left in sync, too few for an ack. Every acked record had at least 3 copies, but writes stay stopped from 3 s instead of 20 s."].assert_eq(&reply(&earlier));
+}
+
+#[test]
+fn a_result_that_the_flip_left_alone_keeps_its_own_cause() {
+    let stalls = "set client=java acks=1\ntraffic every 500ms for 60s\n\
+        at 3s pause-fetch 2,3\nat 10s kill 1\nat 14s resume-fetch 2";
+    let mut without_acks = Session::new("four-toggles-traffic");
+    without_acks.apply(set("acks", "0"));
+
+    let mut answers = String::new();
+    for (mut session, name, value) in [
+        (open(stalls), "min.isr", "1"),
+        (live_at(stalls, 45_000), "min.isr", "1"),
+        (open(stalls), "elr", "off"),
+        (without_acks, "acks", "1"),
+    ] {
+        session.apply(set(name, value));
+        answers += &short_answer(&session);
+    }
+    expect![[r#"
+        Still 13 records lost | Writes: stopped for 8.1 s · Reads: nothing new for 57 s | With acks=1, the old leader acknowledged m7–m19 without waiting for its followers, then crashed. With min.insync.replicas=1, just 1 in-sync broker was enough to commit records. New records become readable.
+        Still 13 records lost | Writes: running · Reads: nothing new for 42 s | With acks=1, the old leader acknowledged m7–m19 without waiting for its followers, then crashed. Those records were never committed, because brokers 2 and 3 had not fetched them.
+        Still 13 records lost | Writes: stopped for 8.1 s · Reads: nothing new becomes readable | With acks=1, the old leader acknowledged m7–m19 without waiting for its followers, then crashed. Those records were never committed, because brokers 2 and 3 had not fetched them.
+        Still 20 records lost | Writes: stopped for 9.5 s · Reads: nothing new for 14.5 s | Unclean election made broker 2 the leader although it did not have m9–m18. With acks=1, the producer waits for the leader's ack. The producer gets acks.
+    "#]].assert_eq(&answers);
 }

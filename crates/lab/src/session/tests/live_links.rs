@@ -8,12 +8,14 @@ use highwater_summary::trial::SettingsChange;
 use proptest::prelude::*;
 use proptest::sample::{Index, select};
 
+use super::guidance::flips;
 use super::live::{RUNNING_CLUSTER_SCRIPT, playing_from};
 use super::live_properties::{SCRIPTS, click};
 use super::{at, set};
 use crate::export::{Export, ExportOptions};
 use crate::session::present::{Present, PresentCause};
 use crate::session::{Command, Session, library, views};
+use crate::short_answer::ShortAnswer;
 use crate::snippet::{Embed, EmbedForm};
 use crate::toggle::Toggle;
 
@@ -132,7 +134,28 @@ fn an_opened_link_has_the_flip_and_plays_on_or_skips_to_the_whole_run() {
 
     session.apply(Command::Last);
     let link = session.link(None);
-    assert!(!link.contains("live=") && !link.contains("was."), "{link}");
+    assert!(!link.contains("live="), "{link}");
+    let answer = |session| ShortAnswer::for_lab(&Text::english(), session);
+    assert_eq!(answer(&Session::from_link(&link)), answer(&session));
+}
+
+#[test]
+fn a_link_without_traffic_has_the_flip_too() {
+    let answer = |session: &Session| {
+        let answer = ShortAnswer::for_lab(&Text::english(), session);
+        (answer, session.no_effect())
+    };
+    for entry in test_sample::of(library::entries()) {
+        let session = Session::new(entry.id);
+        for flipped in Toggle::ALL.into_iter().flat_map(|it| flips(&session, it)) {
+            let link = flipped.link(None);
+            assert_eq!(
+                answer(&Session::from_link(&link)),
+                answer(&flipped),
+                "{link}"
+            );
+        }
+    }
 }
 
 #[test]
@@ -182,8 +205,8 @@ fn a_bad_value_is_named_and_the_rest_of_the_link_opens() {
     }
 
     let session = Session::from_link("?scenario=state-e&live=on&was.acks=1");
-    assert_eq!(named_mistakes(&session), ["was.acks", "live"]);
-    let message = session.opened().unwrap().mistakes[1].message(&Text::english());
+    assert_eq!(named_mistakes(&session), ["live"]);
+    let message = session.opened().unwrap().mistakes[0].message(&Text::english());
     assert!(
         message.contains("expected a script with a step such as"),
         "{message}"

@@ -5,6 +5,7 @@ use highwater_summary::prevention::Problem;
 
 use super::*;
 use crate::controls::{Button, Buttons};
+use crate::session::recipe::Hint;
 
 fn running(settings: &str) -> Session {
     let mut session = open(&format!(
@@ -17,14 +18,22 @@ fn running(settings: &str) -> Session {
 fn hint_at(session: &mut Session, seconds: u64) -> String {
     session.apply(Command::Seek(at(seconds * 1_000)));
     let hint = session.hint(&Text::english(), Buttons::of(&Button::ALL), true);
-    hint.unwrap_or_default()
+    words(hint)
+}
+
+/// A hint with its link in brackets.
+fn words(hint: Option<Hint>) -> String {
+    hint.map_or_default(|hint| match hint.acks {
+        Some(acks) => format!("{}[acks={acks}]", hint.words),
+        None => hint.words,
+    })
 }
 
 #[test]
 fn following_the_hints_loses_records_and_saves_them() {
     for (settings, follower, leader) in [("", 2, 1), ("replicas=2,3,1", 3, 2)] {
         let mut session = running(settings);
-        assert!(hint_at(&mut session, 1).ends_with("first set acks to 1."));
+        assert!(hint_at(&mut session, 1).ends_with("first set [acks=1]"));
 
         session.apply(set("acks", "1"));
         let stall = format!("To lose records, stall broker {follower}.");
@@ -36,7 +45,7 @@ fn following_the_hints_loses_records_and_saves_them() {
 
         session.apply(Command::Act(Action::Kill(BrokerId(leader))));
         assert_eq!(hint_at(&mut session, 9), "");
-        assert!(hint_at(&mut session, 22).starts_with("Now set acks to all"));
+        assert!(hint_at(&mut session, 22).ends_with("this incident with [acks=all]"));
         assert!(session.result().verdict.acknowledged_lost().count() > 0);
 
         session.apply(set("acks", "all"));
@@ -66,7 +75,7 @@ fn there_is_no_hint_without_a_follower_or_beside_run_b() {
 fn no_hint_names_a_button_or_a_toggle_that_the_reader_lacks() {
     let hint = |session: &Session, buttons: &[Button], has_acks| {
         let hint = session.hint(&Text::english(), Buttons::of(buttons), has_acks);
-        hint.unwrap_or_default()
+        words(hint)
     };
     let both = [Button::Crash, Button::Pause];
 
@@ -85,6 +94,6 @@ fn no_hint_names_a_button_or_a_toggle_that_the_reader_lacks() {
     session.apply(Command::Seek(at(7_000)));
     session.apply(Command::Act(Action::Kill(BrokerId(1))));
     session.apply(Command::Seek(at(22_000)));
-    assert!(hint(&session, &both, true).starts_with("Now set acks to all"));
+    assert!(hint(&session, &both, true).ends_with("this incident with [acks=all]"));
     assert_eq!(hint(&session, &both, false), "");
 }
