@@ -11,8 +11,6 @@
 #[cfg(test)]
 mod tests;
 
-use std::collections::BTreeSet;
-
 use highwater_core::kafka::ids::Millis;
 use highwater_core::kafka::map::Set;
 use highwater_core::sim::Run;
@@ -72,17 +70,18 @@ impl Clock {
     /// run is idle during it. `opened` holds the start times of the idle periods that the user has
     /// opened.
     pub fn new(runs: &[&Run], opened: &Set<Millis>) -> Clock {
-        let mut times = BTreeSet::new();
+        let mut times = Vec::new();
         for run in runs {
             times.extend(
                 run.events
                     .iter()
                     .filter(|event| Prominence::Activity.is_reached_by(event))
-                    .map(|event| event.at),
+                    .map(|event| event.at.0),
             );
-            times.extend([Millis(0), run.end]);
+            times.extend([0, run.end.0]);
         }
-        let times: Vec<u64> = times.into_iter().map(|at| at.0).collect();
+        times.sort();
+        times.dedup();
 
         let mut clock = Clock::default();
         for rate in RATES {

@@ -1,6 +1,6 @@
 //! Notes on settings that have no effect, or whose effect differs from their configured value.
 
-use std::collections::BTreeSet;
+use highwater_core::kafka::map::Set;
 
 use highwater_core::kafka::record::Payload;
 use highwater_core::kafka::settings::Acks;
@@ -52,7 +52,7 @@ fn has_duplicate(run: &Run) -> bool {
             Payload::Records { first } => Some(first),
             _ => None,
         });
-        let mut seen = BTreeSet::new();
+        let mut seen = Set::new();
         firsts.any(|first| !seen.insert(first))
     })
 }

@@ -143,7 +143,7 @@ impl<'a> ChartWriter<'a> {
     fn turning_points(&self, run: &Tracks) -> Vec<i32> {
         let all = run.brokers.iter().flat_map(|it| it.turning_points());
         let mut places: Vec<i32> = all.filter_map(|at| self.shown_x(at)).collect();
-        places.sort_unstable();
+        places.sort();
         places.dedup_by(|next, kept| *next - *kept < CORNER);
         places
     }

@@ -1,6 +1,6 @@
 //! How far a follower's HW and LEO are behind the leader's, over time.
 
-use std::collections::BTreeMap;
+use highwater_core::kafka::map::Map;
 
 use highwater_core::kafka::ids::{BrokerId, Millis};
 use highwater_summary::answer::Period;
@@ -33,8 +33,8 @@ impl Lag {
     }
 
     /// The ms for which the lag has each value within `periods`. The last one holds until `end`.
-    pub(super) fn totals(&self, periods: &[Times], end: Millis) -> BTreeMap<u64, u64> {
-        let mut totals = BTreeMap::new();
+    pub(super) fn totals(&self, periods: &[Times], end: Millis) -> Map<u64, u64> {
+        let mut totals = Map::new();
         for (from, to, value) in self.steps(end) {
             let overlaps = periods.iter().map(|times| overlap(*times, (from, to)).0);
             *totals.entry(value).or_default() += overlaps.sum::<u64>();

@@ -25,7 +25,7 @@ pub(super) fn divide<T: PartialEq>(
     mut state_in: impl FnMut(Millis, Millis) -> T,
 ) -> Vec<(Millis, Millis, T)> {
     let mut starts: Vec<Millis> = changes.filter(|at| *at <= end).chain([Millis(0)]).collect();
-    starts.sort_unstable();
+    starts.sort();
     starts.dedup();
 
     let ends = starts.iter().skip(1).chain([&end]);

@@ -1,6 +1,5 @@
 //! Builds the rows of the Steps table from the timelines of one or two runs.
 
-use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use highwater_core::kafka::ids::Millis;
@@ -83,7 +82,7 @@ fn row_times(sources: &[Source<'_>], options: &TimelineOptions, lanes: &[Lane]) 
     let (from, to) = options.range.unwrap_or((Millis(0), Millis(u64::MAX)));
     let shown = |lane| lane == Lane::Story || lanes.contains(&lane);
 
-    let mut times = BTreeSet::new();
+    let mut times = Vec::new();
     for Source { timeline, .. } in sources {
         times.extend(
             timeline
@@ -97,16 +96,18 @@ fn row_times(sources: &[Source<'_>], options: &TimelineOptions, lanes: &[Lane]) 
             .iter()
             .filter(|span| shown(span.lane) && fill_of(span).is_some())
         {
-            times.insert(span.start);
+            times.push(span.start);
             times.extend(span.end);
         }
     }
 
     times.retain(|at| (from..=to).contains(at));
     if times.is_empty() {
-        times.insert(from);
+        times.push(from);
     }
-    times.into_iter().collect()
+    times.sort();
+    times.dedup();
+    times
 }
 
 fn fill_of(span: &Span) -> Option<Fill> {

@@ -128,7 +128,7 @@ impl Progress {
 fn median_interval(sends: &[SendLatency]) -> Millis {
     let gaps = sends.array_windows().map(|[a, b]| b.at.since(a.at));
     let mut gaps: Vec<Millis> = gaps.filter(|gap| *gap > Millis(0)).collect();
-    gaps.sort_unstable();
+    gaps.sort();
     gaps.get(gaps.len() / 2).copied().unwrap_or_default()
 }
 

@@ -1,8 +1,8 @@
 //! Findings about sends that were not acknowledged, in terms of the error that the application
 //! receives.
 
+use highwater_core::kafka::map::Set;
 use std::cmp::Reverse;
-use std::collections::BTreeSet;
 
 use highwater_core::kafka::cause::{Quantity, Rule, Value};
 use highwater_core::kafka::error::KafkaError;
@@ -181,8 +181,9 @@ pub fn failed_send_findings(facts: Facts<'_>, outages: &[ServiceOutage]) -> Vec<
     for group in group_failures(facts) {
         findings.extend(group.describe(facts).into_iter().map(Finding::Failure));
         let hidden = group.0.iter().filter_map(|it| it.hidden_error(facts));
-        let hidden: BTreeSet<KafkaError> = hidden.collect();
-        let retried = hidden.into_iter().map(FailureFinding::OnlyRetried);
+        let mut errors = Set::new();
+        errors.extend(hidden);
+        let retried = errors.into_iter().map(FailureFinding::OnlyRetried);
         findings.extend(retried.map(Finding::Failure));
         findings.extend(explain_wait(facts, outages, group.first().write));
 

@@ -1,6 +1,6 @@
 //! Chooses the brokers and zones of a partition's replicas.
 
-use std::collections::BTreeMap;
+use highwater_core::kafka::map::Map;
 
 use highwater_core::kafka::ids::BrokerId;
 use highwater_core::kafka::settings::Settings;
@@ -51,7 +51,7 @@ pub fn reassignment(
 }
 
 fn place_replicas(settings: &Settings, factor: usize, spread_over: Option<&[&str]>) -> Settings {
-    let mut racks: BTreeMap<BrokerId, &str> = settings
+    let mut racks: Map<BrokerId, &str> = settings
         .broker_racks
         .iter()
         .map(|(id, zone)| (*id, zone.as_str()))
@@ -90,7 +90,9 @@ fn place_replicas(settings: &Settings, factor: usize, spread_over: Option<&[&str
         });
         // A broker without a rack would escape every failure of a zone.
         let emptiest = zones.iter().min_by_key(|zone| replicas_in(Some(zone)));
-        racks.extend(emptiest.map(|zone| (broker, *zone)));
+        if let Some(&zone) = emptiest {
+            racks.insert(broker, zone);
+        }
         replicas.push(broker);
     }
 

@@ -216,7 +216,7 @@ fn line_heights(follower: &Follower, earlier: &[Follower], scale: &Scale) -> Vec
     // The end of the run is no change, although every period ends there.
     let end = follower.following.last().map_or(Millis(0), |(_, to)| *to);
     times.retain(|at| *at < end);
-    times.sort_unstable();
+    times.sort();
     times.dedup();
 
     let height = |at: Millis| {

@@ -4,7 +4,7 @@
 //! A *list* has a row for each run and a column for each result. A *grid* has a run in each cell,
 //! with the settings of its row and its column.
 
-use std::collections::BTreeSet;
+use highwater_core::kafka::map::Set;
 
 use highwater_core::scenario::names;
 use highwater_diagram::outcomes::{OutcomeCell, OutcomeHeading, OutcomeTable};
@@ -227,7 +227,7 @@ impl Outcomes {
         all.extend(assigned.map(|(name, _)| name));
         all.extend(named.map(|(name, _)| -> &str { name }));
 
-        let mut seen = BTreeSet::new();
+        let mut seen = Set::new();
         all.retain(|name| seen.insert(names::canonical(name)));
         all
     }
