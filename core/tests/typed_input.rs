@@ -266,3 +266,25 @@ proptest! {
         }
     }
 }
+
+#[test]
+fn a_start_section_below_a_step_is_told_where_it_belongs() {
+    for line in ["start leader=1 isr=1,2", "Start ISR = 1,2"] {
+        let errors = parse(&format!("produce\n{line}")).unwrap_err();
+        let found: Vec<_> = errors.into_iter().map(|e| (e.line, e.expected)).collect();
+        assert_eq!(found, [(2, Expected::BeforeSteps)], "{line}");
+    }
+    for line in ["start 1", "start 1 no-wait"] {
+        assert!(parse(&format!("kill 1\n{line}")).is_ok(), "{line}");
+    }
+}
+
+#[test]
+fn kafkas_feature_flag_sets_elr() {
+    for (level, value) in [(0, "off"), (1, "on")] {
+        let typed = parse(&format!("set eligible.leader.replicas.version={level}"));
+        assert_eq!(typed.unwrap(), parse(&format!("set elr={value}")).unwrap());
+    }
+    assert!(parse("set eligible.leader.replicas.version=2").is_err());
+    assert!(parse("set eligible.leader.replicas.version=0 elr=on").is_err());
+}

@@ -118,6 +118,7 @@ pub(super) fn rewrite(line: &str, in_steps: bool) -> Vec<Word> {
 }
 
 fn normalize_statement(mut words: Vec<Word>, in_steps: bool) -> Vec<Word> {
+    let means_step = in_steps && !words.get(1).is_some_and(is_start_section_argument);
     let Some(first) = words.first_mut() else {
         return words;
     };
@@ -128,7 +129,8 @@ fn normalize_statement(mut words: Vec<Word>, in_steps: bool) -> Vec<Word> {
     if key.is_some_and(names::is_known) {
         let set = first.replaced("set");
         words.insert(0, set);
-    } else if (find_verb(first).is_some() || first.is("shut")) && (in_steps || !first.is("start")) {
+    } else if (find_verb(first).is_some() || first.is("shut")) && (means_step || !first.is("start"))
+    {
         let then = first.replaced("then");
         words.insert(0, then);
     }
@@ -142,6 +144,16 @@ fn normalize_statement(mut words: Vec<Word>, in_steps: bool) -> Vec<Word> {
     let rest = words.split_off(arguments.min(words.len()));
     words.extend(normalize_arguments(verb, &rest));
     words
+}
+
+/// Whether `word` is an argument such as `leader=1`, which only a start section has. Such a line is
+/// left as it is below a step, so that the error says where it belongs.
+fn is_start_section_argument(word: &Word) -> bool {
+    let Some((key, _)) = word.text.split_once('=') else {
+        return false;
+    };
+    let mut params = verbs::START.params.iter();
+    params.any(|param| key.eq_ignore_ascii_case(param.name))
 }
 
 /// Returns the index of the verb in a step line, or `None` if the line is not a step.

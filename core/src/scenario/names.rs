@@ -267,8 +267,12 @@ settings! {
 /// Looks up a setting by name or alias, ignoring case and treating `_` and `-` as `.`.
 pub fn find(name: &str) -> Option<&'static Setting> {
     let name = setting_name(name);
-    ALL.iter()
-        .find(|s| s.name == name || s.alias == Some(name.as_str()))
+    let name = match name.as_str() {
+        // Kafka's feature flag. Its levels 0 and 1 read as off and on.
+        "eligible.leader.replicas.version" => "eligible.leader.replicas",
+        name => name,
+    };
+    ALL.iter().find(|s| s.name == name || s.alias == Some(name))
 }
 
 /// Returns the one name for all spellings that set the same value, such as `replicas` for `rf` and
@@ -344,7 +348,6 @@ fn unknown_setting(name: &str) -> SettingError {
     let names = ALL.iter().flat_map(|s| [Some(s.name), s.alias]).flatten();
     let instead = match setting_name(name).as_str() {
         "default.replication.factor" => Some("replication.factor"),
-        "eligible.leader.replicas.version" => Some("eligible.leader.replicas"),
         _ if is_voters_setting(name) || unmodelled::find(name).is_some() => None,
         _ => nearest(name, names.chain([CLIENT, VOTERS])),
     };
