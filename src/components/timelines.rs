@@ -16,6 +16,7 @@ use highwater_diagram::part::Parts;
 use highwater_diagram::timeline::Timeline;
 use highwater_diagram::view::TimelineView;
 use highwater_i18n::say;
+use highwater_lab::link::Tab;
 use highwater_lab::session::{Command, Session, views};
 use leptos::prelude::*;
 
@@ -106,7 +107,7 @@ fn TimelineStyleSwitch() -> impl IntoView {
     );
 
     let choose =
-        Callback::new(move |timeline_view| lab.dispatch(Command::SetTimelineView(timeline_view)));
+        Callback::new(move |view| lab.dispatch(Command::OpenTab(Some(Tab::Timeline(view)))));
     view! {
         <Segmented
             label=say!(text, TimelineStyle)

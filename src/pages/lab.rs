@@ -54,7 +54,6 @@ pub fn LabPage() -> impl IntoView {
     let entry = Entry::enter();
     let lab = Lab::new(Session::from_link(entry.query()));
     let page = Page::new(lab);
-    page.open_tab_of(entry.query());
     let language = use_language();
     provide_context(lab);
     provide_context(page);

@@ -23,6 +23,7 @@ pub use self::settings::{
 };
 use crate::controls::Buttons;
 use crate::figure::AnswerLength;
+use crate::link::Tab;
 use crate::link::widget::{self, Height};
 use crate::session::outcomes::Outcomes;
 use crate::session::{Command, Session, describe, naming};
@@ -58,7 +59,11 @@ impl Export {
         let mut session = session.whole_run();
         // As in a widget, draw timelines instead of the Messages view while a prediction question
         // is unanswered.
-        session.messages &= options.figure.accepts_messages_view() && session.question().is_none();
+        if !options.figure.accepts_messages_view() || session.question().is_some() {
+            session.tab.take_if(|tab| *tab == Tab::Messages);
+        } else if options.figure.parts.has(FigurePart::Requests) {
+            session.tab = Some(Tab::Messages);
+        }
 
         let width = options.width_for(session.compared().is_some());
         let name = match options.figure.heading.as_str() {

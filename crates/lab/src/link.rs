@@ -20,11 +20,10 @@ pub mod tracking;
 pub mod v1;
 pub mod widget;
 
-pub use tab::{DetailView, LinkedTab};
+pub use tab::{DetailView, Tab};
 pub use v1::{read, write};
 
 use highwater_core::scenario::Expected;
-use highwater_diagram::view::TimelineView;
 use highwater_i18n::mistake::expected;
 use highwater_i18n::{Text, say};
 use highwater_summary::trial::{InvalidSetting, SettingsChange};
@@ -153,13 +152,8 @@ pub struct View {
     pub open: Vec<u64>,
     /// Whether the Messages view also draws idle polling, which it otherwise collapses.
     pub idle: bool,
-    /// Whether to show the sequence diagram (the Messages view) instead of the timelines.
-    pub messages: bool,
-    /// The timeline view: Story, Steps or Charts. With `None`, the number of sends in the run
-    /// decides.
-    pub timeline_view: Option<TimelineView>,
-    /// The open tab of the lab, unless it is Timelines or Messages.
-    pub tab: Option<LinkedTab>,
+    /// The open tab, or `None` for the run's default timeline view.
+    pub tab: Option<Tab>,
     /// A language tag, or `None` for the user's language.
     pub language: Option<String>,
 }

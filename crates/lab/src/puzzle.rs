@@ -33,7 +33,7 @@ const STORY_SCENARIO_ID: &str = "four-toggles";
 pub fn story_link(settings: &Settings, locale: Locale) -> String {
     link::write(&View {
         playhead: Some(Playhead::At(0, 0)),
-        timeline_view: Some(TimelineView::Story),
+        tab: Some(link::Tab::Timeline(TimelineView::Story)),
         ..view_with_toggles(STORY_SCENARIO_ID, settings, locale)
     })
 }
@@ -45,7 +45,7 @@ pub fn lab_link(settings: &Settings, locale: Locale) -> String {
         playhead: Some(Playhead::End),
         // The front page's address names no view. A browser may treat a link to the same address
         // as a reload, which would stay on the front page.
-        timeline_view: Some(TimelineView::Charts),
+        tab: Some(link::Tab::Timeline(TimelineView::Charts)),
         ..view_with_toggles(FRONT_PAGE_SCENARIO_ID, settings, locale)
     })
 }

@@ -8,14 +8,14 @@ use highwater_core::sim::Instant;
 use highwater_diagram::view::TimelineView;
 use highwater_i18n::say;
 use highwater_lab::figure::fragment;
-use highwater_lab::link::{self, LONGEST, RUNNING_CLUSTER_QUERY, View};
+use highwater_lab::link::{self, LONGEST, RUNNING_CLUSTER_QUERY, Tab, View};
 use highwater_lab::session::{Command, Session};
 use highwater_lab::snippet::Draft;
 use leptos::ev;
 use leptos::prelude::*;
 
 use super::entry::Entry;
-use super::panels::{PANELS_SELECTOR, Panel};
+use super::panels::PANELS_SELECTOR;
 use super::share::with_shown_draft;
 use super::state::Page;
 use crate::browser::history::{self, THROTTLE_MS, UNLINKED_FRAGMENT};
@@ -35,12 +35,11 @@ pub fn base() -> String {
 
 /// The query that reopens `session` in the tab on screen.
 pub fn link(page: Page, session: &Session) -> String {
-    with_tab_and_language(page, session.link_view(None))
+    with_language(page, session.link_view(None))
 }
 
-fn with_tab_and_language(page: Page, view: View) -> String {
+fn with_language(page: Page, view: View) -> String {
     link::write(&View {
-        tab: page.tab.get_untracked(),
         language: Some(page.text().locale().tag().to_owned()),
         ..view
     })
@@ -64,7 +63,7 @@ impl EntryKey {
         Some(EntryKey {
             script_id: session.script_id(),
             revision: session.revision(),
-            shows_messages: session.messages,
+            shows_messages: session.tab == Some(Tab::Messages),
         })
     }
 }
@@ -91,11 +90,8 @@ pub fn autoplay_if_requested(page: Page) {
 /// In one column, the panels are below the first screen. A link that names a tab, or another view
 /// than Charts, scrolls to it.
 pub fn reveal_linked_panel(page: Page) {
-    let view = page.lab.peek(|session| session.timeline_view);
-    let is_named = match page.panel.get_untracked() {
-        Panel::Timeline(_) => view.is_some_and(|view| view != TimelineView::Charts),
-        Panel::Messages | Panel::Script | Panel::Details => true,
-    };
+    let tab = page.lab.peek(|session| session.tab);
+    let is_named = tab.is_some_and(|tab| tab != Tab::Timeline(TimelineView::Charts));
     Effect::new(move || {
         if is_named && matches_media(ONE_COLUMN) {
             request_animation_frame(|| scroll::to_each(&[PANELS_SELECTOR]));
@@ -123,9 +119,8 @@ pub fn synchronize(page: Page, entry: Entry) {
         let paused_at = (!session.playing()).then(|| session.playhead());
         (
             session.revision(),
-            session.messages,
             session.idle,
-            session.timeline_view,
+            session.tab,
             paused_at,
             session.selected(),
             session.unfolded().clone(),
@@ -144,7 +139,6 @@ pub fn synchronize(page: Page, entry: Entry) {
                 lab.script.get(),
                 lab.run_b.get(),
                 page.figure.get(),
-                page.tab.get(),
                 language.text(),
             )
         },
@@ -216,13 +210,16 @@ impl AddressBar {
         }
 
         let is_same_script = self.current_key.get_value()?.script_id == session.script_id();
-        (is_same_script && !link::opens_front_page(&query())).then(|| link::read(&query()).view)
+        (is_same_script && !link::opens_front_page(&query())).then(|| View {
+            tab: session.tab,
+            ..link::read(&query()).view
+        })
     }
 
     fn address_of(self, session: &Session) -> String {
         let url = self
             .public_view(session)
-            .map(|view| base() + &with_tab_and_language(self.page, view))
+            .map(|view| base() + &with_language(self.page, view))
             .filter(|url| url.len() <= LONGEST);
         match url {
             Some(url) => url + &self.figure_fragment(),
@@ -327,7 +324,6 @@ impl AddressBar {
                 self.keep_unwritten();
                 page.lab
                     .dispatch(Command::OpenLink(entry.query().to_owned()));
-                page.open_tab_of(entry.query());
                 self.current_key.set_value(self.session_key());
             }
             entry

@@ -13,6 +13,7 @@ use highwater_summary::trial::SettingsChange;
 use leptos::prelude::*;
 
 use super::dialog::Dialog;
+use super::panels::tab_id;
 use super::state::{Modal, Page, use_page};
 use crate::browser::{focus, scroll};
 use crate::components::screen::answer::ANSWER_SELECTOR;
@@ -24,7 +25,7 @@ pub const CLOSE_B_ID: &str = "close-b";
 pub fn compare(page: Page, settings: SettingsChange) {
     page.lab.dispatch(Command::StartComparison(settings));
     page.modal.set(None);
-    page.tab.set(None);
+    page.show_diagram();
     // The button that opened the dialog is gone. In one column, its successor is far below the
     // results.
     request_animation_frame(|| {
@@ -157,8 +158,8 @@ pub fn CommandButton(command: Command, label: Key) -> impl IntoView {
         match command {
             Command::CloseB => focus::after_render(Modal::Compare.button_id()),
             Command::FirstDifference | Command::NextDifference => {
-                page.tab.set(None);
-                focus::after_render(page.panel.get_untracked().tab_id());
+                page.show_diagram();
+                focus::after_render(tab_id(page.panel.get_untracked()));
             }
             _ => {}
         }

@@ -2,7 +2,8 @@
 //! and the inspector.
 
 use highwater_i18n::{Key, say};
-use highwater_lab::link::{DetailView, LinkedTab};
+use highwater_lab::link::{DetailView, Tab};
+use highwater_lab::session::Command;
 use leptos::prelude::*;
 
 use super::comparison::Difference;
@@ -42,14 +43,17 @@ pub fn DetailsTab() -> impl IntoView {
             .collect::<Vec<_>>()
     });
 
-    let shown = Memo::new(move |_| {
+    let shown = page.lab.select(move |session| {
         let options = options.read();
-        let is_chosen = |view| page.tab.get() == Some(LinkedTab::Details(Some(view)));
+        let is_chosen = |view| session.tab == Some(Tab::Details(Some(view)));
         let index = options.iter().position(|(view, _)| is_chosen(*view));
         let (view, _) = options[index.unwrap_or(0)];
         view
     });
-    let on_change = Callback::new(move |view| page.tab.set(Some(LinkedTab::Details(Some(view)))));
+    let on_change = Callback::new(move |view| {
+        page.lab
+            .dispatch(Command::OpenTab(Some(Tab::Details(Some(view)))))
+    });
 
     let content = move || match shown.get() {
         DetailView::Difference

@@ -4,7 +4,7 @@ use gloo_file::futures::{read_as_bytes, read_as_text};
 use highwater_diagram::side::Side;
 use highwater_i18n::say;
 use highwater_lab::figure::published;
-use highwater_lab::link;
+use highwater_lab::link::Tab;
 use highwater_lab::open_file::{self, MAX_FILE_BYTES, OpenError};
 use highwater_lab::session::{Command, naming};
 use leptos::ev;
@@ -144,11 +144,12 @@ fn open_or_show_error(page: Page, name: &str, content: &str, opened: Result<Comm
         Err(error) => return page.set_error(Some(error.message(page.text(), name))),
     };
 
+    let panel = page.panel.get_untracked();
     page.lab.dispatch(command.clone());
     if let Command::OpenLink(link) = command {
         // A snippet that is pasted into the editor leaves the editor open.
-        if link::read(&link).view.tab.is_some() {
-            page.open_tab_of(&link);
+        if !panel.is_diagram() && matches!(page.panel.get_untracked(), Tab::Timeline(_)) {
+            page.select(panel);
         }
         page.opened_link.set(Some(link));
     }

@@ -10,7 +10,6 @@ use leptos::prelude::*;
 
 use super::address;
 use super::files::SaveScriptButton;
-use super::panels::Panel;
 use super::script::ScriptErrors;
 use super::state::{Modal, use_page};
 use crate::components::copy_button::CopyButton;
@@ -84,7 +83,7 @@ pub fn Notices() -> impl IntoView {
             {open_error}
             {rejected}
             {move || bad_link.get().map(|opened| view! { <LinkErrors opened /> })}
-            <Show when=move || page.panel.get() != Panel::Script><ScriptErrors /></Show>
+            <Show when=move || page.panel.get() != link::Tab::Script><ScriptErrors /></Show>
             {oversized}
             <Show when=move || loading.get()>
                 <p class="quiet" role="status">{say!(text, MenuLoading)}</p>

@@ -2,6 +2,7 @@
 
 use highwater_diagram::view::TimelineView;
 use highwater_i18n::{Text, say};
+use highwater_lab::link::Tab;
 use highwater_lab::session::{Command, Session};
 use leptos::ev::KeyboardEvent;
 use leptos::prelude::*;
@@ -20,47 +21,28 @@ pub const PANELS_SELECTOR: &str = ".lab-panels";
 const UNDO_ICON: &str = "M5 2 2 5l3 3M2 5h6.5a3.5 3.5 0 0 1 0 7H5";
 const REDO_ICON: &str = "m9 2 3 3-3 3m3-3H5.5a3.5 3.5 0 0 0 0 7H9";
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Panel {
-    Timeline(TimelineView),
-    Messages,
-    Script,
-    Details,
+/// The tabs, from left to right.
+const TABS: [Tab; 6] = [
+    Tab::Timeline(TimelineView::Charts),
+    Tab::Timeline(TimelineView::Story),
+    Tab::Timeline(TimelineView::Steps),
+    Tab::Messages,
+    Tab::Script,
+    Tab::Details(None),
+];
+
+fn tab_label(text: &Text, tab: Tab) -> String {
+    match tab {
+        Tab::Timeline(view) => view.label(text),
+        Tab::Messages => say!(text, TabMessages),
+        Tab::Script => say!(text, Script),
+        Tab::Details(_) => say!(text, LabTabDetails),
+    }
 }
 
-impl Panel {
-    /// The panels in the order of their tabs.
-    const ALL: [Panel; 6] = [
-        Panel::Timeline(TimelineView::Charts),
-        Panel::Timeline(TimelineView::Story),
-        Panel::Timeline(TimelineView::Steps),
-        Panel::Messages,
-        Panel::Script,
-        Panel::Details,
-    ];
-
-    fn name(self) -> &'static str {
-        match self {
-            Panel::Timeline(view) => view.name(),
-            Panel::Messages => "messages",
-            Panel::Script => "script",
-            Panel::Details => "details",
-        }
-    }
-
-    fn label(self, text: &Text) -> String {
-        match self {
-            Panel::Timeline(view) => view.label(text),
-            Panel::Messages => say!(text, TabMessages),
-            Panel::Script => say!(text, Script),
-            Panel::Details => say!(text, LabTabDetails),
-        }
-    }
-
-    /// The DOM id of the panel's tab.
-    pub fn tab_id(self) -> String {
-        format!("tab-{}", self.name())
-    }
+/// The DOM id of a tab's button.
+pub fn tab_id(tab: Tab) -> String {
+    format!("tab-{}", tab.name())
 }
 
 #[component]
@@ -68,14 +50,14 @@ pub fn Panels() -> impl IntoView {
     let page = use_page();
 
     let content = move || match page.panel.get() {
-        Panel::Timeline(TimelineView::Charts) => view! { <ChartsView folds_gap=true /> }.into_any(),
-        Panel::Timeline(_) => {
+        Tab::Timeline(TimelineView::Charts) => view! { <ChartsView folds_gap=true /> }.into_any(),
+        Tab::Timeline(_) => {
             view! { <Timelines has_switch=false folds_legend=true opens_at_playhead=true /> }
                 .into_any()
         }
-        Panel::Messages => view! { <MessagesView /> }.into_any(),
-        Panel::Script => view! { <ScriptView /> }.into_any(),
-        Panel::Details => view! { <DetailsTab /> }.into_any(),
+        Tab::Messages => view! { <MessagesView /> }.into_any(),
+        Tab::Script => view! { <ScriptView /> }.into_any(),
+        Tab::Details(_) => view! { <DetailsTab /> }.into_any(),
     };
 
     view! {
@@ -85,7 +67,7 @@ pub fn Panels() -> impl IntoView {
                 class="lab-panel"
                 data-panel=move || page.panel.get().name()
                 role="tabpanel"
-                aria-labelledby=move || page.panel.get().tab_id()
+                aria-labelledby=move || tab_id(page.panel.get())
             >
                 {content}
             </div>
@@ -99,8 +81,8 @@ fn Tabs() -> impl IntoView {
     let text = use_text();
 
     let keydown = move |event: KeyboardEvent| {
-        let count = Panel::ALL.len();
-        let current = Panel::ALL.iter().position(|it| *it == page.panel.get());
+        let count = TABS.len();
+        let current = TABS.iter().position(|it| *it == page.panel.get());
         let current = current.unwrap_or_default();
         let next = match event.key().as_str() {
             _ if event.alt_key() => return,
@@ -112,30 +94,30 @@ fn Tabs() -> impl IntoView {
         };
 
         event.prevent_default();
-        let panel = Panel::ALL[next % count];
+        let panel = TABS[next % count];
         page.select(panel);
-        focus::after_render(panel.tab_id());
+        focus::after_render(tab_id(panel));
     };
 
-    let tab = move |panel: Panel| {
+    let tab = move |panel: Tab| {
         let selected = move || page.panel.get() == panel;
         view! {
             <button
                 type="button"
                 role="tab"
-                id=panel.tab_id()
+                id=tab_id(panel)
                 aria-selected=move || selected().to_string()
                 tabindex=move || if selected() { 0 } else { -1 }
                 on:click=move |_| page.select(panel)
             >
-                {panel.label(text)}
+                {tab_label(text, panel)}
             </button>
         }
     };
 
     view! {
         <div role="tablist" aria-label=say!(text, LabTabs) on:keydown=keydown>
-            {Panel::ALL.map(tab)}
+            {TABS.map(tab)}
         </div>
     }
 }

@@ -154,10 +154,9 @@ fn NewCluster() -> impl IntoView {
     let page = use_page();
     let text = use_text();
     let start = move |_| {
+        page.lab.dispatch(Command::OpenTab(None));
         page.lab.dispatch(Command::New);
         share::discard_draft(page);
-        page.tab.set(None);
-        page.lab.dispatch(Command::ShowMessages(false));
         page.modal.set(None);
     };
     view! {

@@ -2,7 +2,7 @@
 //! the figures that links and pictures bring to it.
 
 use highwater_i18n::say;
-use highwater_lab::link::{CORRECTIONS, DetailView, LinkedTab};
+use highwater_lab::link::{CORRECTIONS, DetailView, Tab};
 use highwater_lab::session::Session;
 use highwater_lab::snippet::{Draft, Drafts, EmbedForm, FigureKind};
 use highwater_summary::scenes::FetchRows;
@@ -122,8 +122,8 @@ pub fn LabShareDialog(#[prop(optional)] starts_in_builder: bool) -> impl IntoVie
     let session = page.lab.peek(Session::clone);
     let draft_key = Drafts::key(&session);
 
-    let kind = match page.tab.get_untracked() {
-        Some(LinkedTab::Details(Some(DetailView::Matrix))) => FigureKind::Table,
+    let kind = match session.tab {
+        Some(Tab::Details(Some(DetailView::Matrix))) => FigureKind::Table,
         _ => FigureKind::of(&session),
     };
     let form = EmbedForm::first_choices(&session, kind, text.locale());

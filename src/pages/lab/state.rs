@@ -4,11 +4,11 @@ use std::sync::Arc;
 
 use highwater_i18n::Text;
 use highwater_lab::figure::FigureSpec;
-use highwater_lab::link::{self, LinkedTab};
+use highwater_lab::link::Tab;
 use highwater_lab::session::{Command, Session, naming, views};
 use leptos::prelude::*;
 
-use super::panels::{PANELS_SELECTOR, Panel};
+use super::panels::PANELS_SELECTOR;
 use crate::browser::{focus, scroll};
 use crate::i18n::{Language, use_language};
 use crate::store::Lab;
@@ -39,10 +39,8 @@ impl Modal {
 pub struct Page {
     pub lab: Lab,
     language: Language,
-    /// The tab that covers the session's view, if there is one.
-    pub tab: RwSignal<Option<LinkedTab>>,
-    /// The panel on screen.
-    pub panel: Memo<Panel>,
+    /// The tab on screen, without the view that Details shows.
+    pub panel: Memo<Tab>,
     /// Whether run B is open.
     pub comparing: Memo<bool>,
     /// The name of the scenario, or the title of the open figure.
@@ -69,12 +67,9 @@ impl Page {
         let language = use_language();
         let comparing = Memo::new(move |_| lab.run_b.read().is_some());
 
-        let tab = RwSignal::new(None);
-        let panel = lab.select(move |session| match tab.get() {
-            _ if session.messages => Panel::Messages,
-            Some(LinkedTab::Script) => Panel::Script,
-            Some(LinkedTab::Details(_)) => Panel::Details,
-            None => Panel::Timeline(views::timeline_view(session)),
+        let panel = lab.select(|session| match views::tab(session) {
+            Tab::Details(_) => Tab::Details(None),
+            tab => tab,
         });
 
         let modal = RwSignal::new(None);
@@ -94,7 +89,6 @@ impl Page {
         Page {
             lab,
             language,
-            tab,
             panel,
             comparing,
             name,
@@ -127,33 +121,23 @@ impl Page {
             .set(figure.map(|figure| (figure, script_id)));
     }
 
-    pub fn select(self, panel: Panel) {
-        if self.panel.get_untracked() == panel {
-            return;
+    pub fn select(self, panel: Tab) {
+        if self.panel.get_untracked() != panel {
+            self.lab.dispatch(Command::OpenTab(Some(panel)));
         }
+    }
 
-        self.tab.set(match panel {
-            Panel::Timeline(_) | Panel::Messages => None,
-            Panel::Script => Some(LinkedTab::Script),
-            Panel::Details => Some(LinkedTab::Details(None)),
-        });
-        if let Panel::Timeline(view) = panel {
-            self.lab.dispatch(Command::SetTimelineView(view));
+    /// Leaves Script or Details for the run's default diagram.
+    pub fn show_diagram(self) {
+        if !self.panel.get_untracked().is_diagram() {
+            self.lab.dispatch(Command::OpenTab(None));
         }
-        self.lab
-            .dispatch(Command::ShowMessages(panel == Panel::Messages));
     }
 
     /// Opens the editor, and scrolls to it.
     pub fn reveal_script(self) {
-        self.select(Panel::Script);
+        self.select(Tab::Script);
         request_animation_frame(|| scroll::to_each(&[PANELS_SELECTOR]));
-    }
-
-    /// Opens the tab that `link` names, unless it asks for Messages.
-    pub fn open_tab_of(self, link: &str) {
-        let view = link::read(link).view;
-        self.tab.set(view.tab.filter(|_| !view.messages));
     }
 
     /// The current language's translations, untracked. Call it inside long-lived handlers, because

@@ -4,6 +4,7 @@ use std::path::{Path, PathBuf};
 use std::process::Output;
 
 use highwater_lab::export::metadata;
+use highwater_lab::link::Tab;
 use highwater_lab::session::Session;
 
 use crate::support::{highwater, success};
@@ -121,7 +122,10 @@ fn a_picture_opens_the_view_that_it_shows() {
                 (first.text(), first.playhead())
             );
             assert_eq!(again.compared().is_some(), first.compared().is_some());
-            assert_eq!(again.messages, first.messages);
+            assert_eq!(
+                again.tab == Some(Tab::Messages),
+                first.tab == Some(Tab::Messages)
+            );
         }
         let svg = String::from_utf8(svg).expect("UTF-8");
         assert_eq!(svg.contains("prefers-color-scheme"), place != 2);

@@ -18,6 +18,7 @@ use super::messages;
 use super::options::ExportOptions;
 use super::settings::start_warnings;
 use crate::figure::{AnswerLength, FigureSpec, SceneTitles};
+use crate::link::Tab;
 use crate::session::playback::Progress;
 use crate::session::{RunResult, Session, run_names, views};
 use crate::short_answer::ShortAnswer;
@@ -50,7 +51,7 @@ pub fn draw(
         blocks.push(sections.clusters(figure));
     }
     if figure.has_timelines_or_messages() {
-        blocks.push(if session.messages {
+        blocks.push(if session.tab == Some(Tab::Messages) {
             sections.messages(figure.parts)
         } else {
             sections.timelines(figure)

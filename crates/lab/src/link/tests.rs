@@ -44,17 +44,18 @@ fn any_view() -> impl Strategy<Value = View> {
         prop::option::of(playhead),
         record,
         open,
-        prop::sample::select(vec![
-            (false, None),
-            (true, None),
-            (false, Some(TimelineView::Steps)),
-            (false, Some(TimelineView::Charts)),
-        ]),
+        prop::option::of(prop::sample::select(
+            [
+                &TimelineView::ALL.map(Tab::Timeline)[..],
+                &[Tab::Messages],
+                &Tab::LAB_ONLY,
+            ]
+            .concat(),
+        )),
         language,
         (
             any::<bool>(),
             prop::option::of(prop::sample::select(&Toggle::ALL[..])),
-            prop::option::of(prop::sample::select(LinkedTab::ALL.to_vec())),
         ),
     )
         .prop_map(
@@ -65,9 +66,9 @@ fn any_view() -> impl Strategy<Value = View> {
                 playhead,
                 record,
                 open,
-                (messages, timeline_view),
+                tab,
                 language,
-                (is_live, flipped, tab),
+                (is_live, flipped),
             )| {
                 View {
                     content,
@@ -79,8 +80,6 @@ fn any_view() -> impl Strategy<Value = View> {
                     record,
                     open: open.0,
                     idle: open.1,
-                    messages,
-                    timeline_view,
                     tab,
                     language: language.map(str::to_owned),
                 }
@@ -416,4 +415,22 @@ fn links_are_short() {
         }),
         "?script=title_A~530_kill_1~.check~-3_heal_all&v=1"
     );
+}
+
+#[test]
+fn a_link_with_both_view_and_tab_opens_one_tab_in_any_order() {
+    let steps = Tab::Timeline(TimelineView::Steps);
+    for (view, in_lab, in_widget) in [
+        ("steps", Tab::Script, steps),
+        ("messages", Tab::Messages, Tab::Messages),
+    ] {
+        for query in [
+            format!("?view={view}&tab=script&v=1"),
+            format!("?tab=script&view={view}&v=1"),
+        ] {
+            assert_eq!(read(&query).view.tab, Some(in_lab), "{query}");
+            let figure = widget::read(&query).link;
+            assert_eq!(read(&figure).view.tab, Some(in_widget), "{query}");
+        }
+    }
 }

@@ -9,7 +9,7 @@ use highwater_diagram::view::TimelineView;
 
 use super::query::{self, Parameter};
 use super::tracking::is_tracking;
-use super::{Content, Link, LinkError, LinkedTab, Playhead, View, script};
+use super::{Content, Link, LinkError, Playhead, Tab, View, script};
 use crate::toggle::Toggle;
 
 /// The names of a link's query parameters, other than those that change a setting.
@@ -153,17 +153,21 @@ fn apply(view: &mut View, name: &str, given: &str) -> Result<(), Expected> {
             if !VIEWS.contains(&value) {
                 return Err(Expected::OneOf(VIEWS));
             }
-            view.messages = value == "messages";
-            view.timeline_view = TimelineView::ALL
-                .into_iter()
-                .find(|timeline_view| timeline_view.name() == value);
+            // If a link has both parameters, Messages wins over `tab`, and `tab` over a timeline.
+            let mut timelines = TimelineView::ALL.into_iter();
+            view.tab = match timelines.find(|timeline| timeline.name() == value) {
+                _ if value == Tab::Messages.name() => Some(Tab::Messages),
+                timeline => view.tab.or(timeline.map(Tab::Timeline)),
+            };
         }
         // The cluster is always on screen.
         "tab" if value == "cluster" => {}
         "tab" => {
-            view.tab = LinkedTab::ALL.into_iter().find(|tab| tab.name() == value);
-            if view.tab.is_none() {
-                return Err(Expected::Words(LinkedTab::ALL.map(LinkedTab::name).into()));
+            let Some(tab) = Tab::LAB_ONLY.into_iter().find(|tab| tab.name() == value) else {
+                return Err(Expected::Words(Tab::LAB_ONLY.map(Tab::name).into()));
+            };
+            if view.tab != Some(Tab::Messages) {
+                view.tab = Some(tab);
             }
         }
         "lang" => {
@@ -310,13 +314,8 @@ pub fn write(view: &View) -> String {
         add("open", &open.join(","));
     }
 
-    if view.messages {
-        add("view", "messages");
-    } else if let Some(timeline_view) = view.timeline_view {
-        add("view", timeline_view.name());
-    }
     if let Some(tab) = view.tab {
-        add("tab", tab.name());
+        add(if tab.is_diagram() { "view" } else { "tab" }, tab.name());
     }
     if let Some(tag) = &view.language {
         add("lang", tag);

@@ -251,6 +251,10 @@ pub fn read(address: &str) -> WidgetOptions {
 /// Appends a parameter to those of the lab link. A setting may appear in the link and again, under
 /// another name, as a widget attribute. The attribute comes later and replaces the link's value.
 fn add_link_parameter(link: &mut Vec<(String, String)>, given: &str, value: &str) {
+    // The lab's other tabs would replace the figure's `view`.
+    if given.eq_ignore_ascii_case("tab") {
+        return;
+    }
     if let Some(setting) = full_name(given) {
         let is_alias =
             |name: &str| full_name(name) == Some(setting) && !name.eq_ignore_ascii_case(given);

@@ -16,6 +16,7 @@ use super::matrix::Matrix;
 use super::playback::player::Mode;
 use super::run_result::RunResult;
 use super::state::{CommandError, Origin, Session};
+use crate::link::Tab;
 use crate::recording::Recording;
 
 impl Session {
@@ -86,7 +87,7 @@ impl Session {
 
             // View
             Command::ShowIdle(shown) => self.idle = shown,
-            Command::ShowMessages(shown) => self.messages = shown,
+            Command::OpenTab(tab) => self.tab = tab,
             Command::Select(record) => {
                 self.selected = record.filter(|r| self.has_record(*r));
                 self.is_selection_chosen = true;
@@ -98,7 +99,6 @@ impl Session {
                 self.rebuild_clock();
             }
             Command::ExpandPause(range, expanded) => self.expand_pause(range, expanded),
-            Command::SetTimelineView(timeline_view) => self.timeline_view = Some(timeline_view),
             Command::ShowMatrix(shown) => {
                 self.matrix = shown.then(|| Matrix::new(&self.result.script));
             }
@@ -218,7 +218,7 @@ impl Session {
         self.extends_traffic = false;
         self.compared = None;
         self.unfolded = Set::default();
-        self.timeline_view = None;
+        self.tab.take_if(|tab| matches!(tab, Tab::Timeline(_)));
         self.parse_and_load_script(text);
         self.rebuild_clock();
         self.player.reset(false);

@@ -6,8 +6,9 @@ use highwater_core::clients::Client;
 use highwater_core::kafka::ids::{EventId, Millis};
 use highwater_core::scenario::value::Action;
 use highwater_core::sim::Instant;
-use highwater_diagram::view::TimelineView;
 use highwater_summary::trial::SettingsChange;
+
+use crate::link::Tab;
 
 /// A user action, which [`Session::apply`](super::Session::apply) carries out.
 #[derive(Clone, Debug, PartialEq)]
@@ -123,7 +124,8 @@ pub enum Command {
     PlayByEvent(bool),
 
     // View
-    ShowMessages(bool),
+    /// Opens a tab, or with `None` the run's default timeline view.
+    OpenTab(Option<Tab>),
     /// Shows (`true`) or collapses idle polling in the Messages view.
     ShowIdle(bool),
     /// Highlights a record: `Some(1)` selects m1. `None`, or a record that is not in run A, clears
@@ -133,6 +135,4 @@ pub enum Command {
     ToggleFold(Millis),
     /// Expands (`true`) or collapses the idle period between two rows of the Steps view.
     ExpandPause(Range<Millis>, bool),
-    /// Chooses the timeline view: Story, Steps or Charts.
-    SetTimelineView(TimelineView),
 }

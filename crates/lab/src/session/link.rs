@@ -13,12 +13,12 @@ use highwater_core::sim::Instant;
 
 use super::editing::comments::without_comments;
 use super::editing::{lines, rewrite};
+use super::library;
 use super::link_script::{
     library_entry_of, required_overrides, resolve_script, split_off_settings,
 };
 use super::state::{Origin, Session};
-use super::{library, views};
-use crate::link::{self, Content, Link, Playhead, View, published};
+use crate::link::{self, Content, Link, Playhead, Tab, View, published};
 use highwater_diagram::clock::Segment;
 use highwater_diagram::view::TimelineView;
 
@@ -75,17 +75,13 @@ impl Session {
             .folds()
             .filter(|s| self.unfolded.contains(&s.from));
         view.open = open.map(|pause| pause.from.0).collect();
-        view.messages = self.messages;
         view.idle = self.idle;
 
         // A link with a playhead or an expanded idle period opens in the Steps view by default, so
         // write `view=story`.
         let points_inside = view.playhead.is_some() || !view.open.is_empty();
-        view.timeline_view = if points_inside && views::timeline_view(self) == TimelineView::Story {
-            Some(TimelineView::Story)
-        } else {
-            self.timeline_view
-        };
+        let story = (points_inside && self.shows_story()).then_some(TimelineView::Story);
+        view.tab = self.tab.or(story.map(Tab::Timeline));
 
         view.language = language.map(str::to_owned);
         view.against = self
@@ -288,9 +284,8 @@ impl Session {
 
     /// Applies the link's view, comparison, playhead, selection and live play.
     fn apply_link_view(&mut self, read: &mut Link) {
-        self.messages = read.view.messages;
         self.idle = read.view.idle;
-        self.timeline_view = read.view.timeline_view;
+        self.tab = read.view.tab;
         if read.view.playhead.is_some() || !read.view.open.is_empty() {
             self.prefer_steps_view();
         }
@@ -335,8 +330,8 @@ impl Session {
     /// Switches from Story to Steps, which can show a single instant inside a scene. An explicitly
     /// chosen view is kept.
     pub fn prefer_steps_view(&mut self) {
-        if self.timeline_view.is_none() && views::timeline_view(self) == TimelineView::Story {
-            self.timeline_view = Some(TimelineView::Steps);
+        if self.tab.is_none() && self.shows_story() {
+            self.tab = Some(Tab::Timeline(TimelineView::Steps));
         }
     }
 

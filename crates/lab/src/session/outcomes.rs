@@ -212,8 +212,7 @@ fn run_grid_cell(row: &RowOrColumn, column: &RowOrColumn) -> Result<Session, Lin
 
 fn reset_view_and_comparison(mut session: Session) -> Session {
     session.apply(Command::CloseB);
-    session.messages = false;
-    session.timeline_view = None;
+    session.tab = None;
     session.player.reset(false);
     session.set_window(Default::default());
     session.focus_on_outcome();

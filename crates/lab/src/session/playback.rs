@@ -24,7 +24,7 @@ use self::player::{Mode, SPEEDS};
 use self::steps::{PlaybackStep, Weight};
 use super::run_result::RunResult;
 use super::state::Session;
-use super::views;
+use crate::link::Tab;
 
 /// The extra time that playback waits before skipping a long idle period, in real ms. It lets the
 /// user act before a simulated timeout fires.
@@ -87,7 +87,11 @@ impl Session {
     /// Whether playback and the Next and Previous buttons move by scene. They move by [playback
     /// step](steps) in the Steps and Messages views, and while a scene is expanded.
     pub fn moves_by_scene(&self) -> bool {
-        !self.messages && !self.plays_by_event && views::timeline_view(self) != TimelineView::Steps
+        !self.plays_by_event
+            && !matches!(
+                self.tab,
+                Some(Tab::Messages | Tab::Timeline(TimelineView::Steps))
+            )
     }
 
     pub fn progress(&self) -> Progress {

@@ -21,6 +21,7 @@ use super::prompt::Prompt;
 use super::run_cache::RunCache;
 use super::run_result::RunResult;
 use crate::explain::ChangeReply;
+use crate::link::Tab;
 use crate::recording::Recording;
 use highwater_diagram::clock::Clock;
 use highwater_diagram::view::TimelineView;
@@ -136,13 +137,10 @@ pub struct Session {
     pub(super) question: Option<Prompt>,
     /// The last instant that the views may show while a question is open.
     pub(super) until: Option<Instant>,
-    /// Whether to show the sequence diagram (the Messages view) instead of the timelines.
-    pub messages: bool,
     /// Whether the Messages view also draws idle polling, which it otherwise collapses.
     pub idle: bool,
-    /// The timeline view that the user chose: Story, Steps or Charts. `None` means the run's
-    /// [default](TimelineView::for_run).
-    pub timeline_view: Option<TimelineView>,
+    /// The tab that the user chose. `None` means the run's [default](TimelineView::for_run).
+    pub tab: Option<Tab>,
 }
 
 impl Default for Session {
@@ -201,9 +199,8 @@ impl Session {
             window: Window::default(),
             question: None,
             until: None,
-            messages: false,
             idle: false,
-            timeline_view: None,
+            tab: None,
         };
         session.focus_on_outcome();
         session
@@ -351,7 +348,7 @@ impl Session {
     }
 
     pub(super) fn shows_story(&self) -> bool {
-        !self.messages && super::views::timeline_view(self) == TimelineView::Story
+        self.tab != Some(Tab::Messages) && super::views::timeline_view(self) == TimelineView::Story
     }
 
     /// The record that is selected initially: the first lost one, preferring acknowledged ones.

@@ -16,13 +16,20 @@ use highwater_i18n::Text;
 use super::run_names::run_name;
 use super::state::Session;
 use crate::figure::names::unique_offsets;
+use crate::link::Tab;
 
-/// The session's timeline view: Story, Steps or Charts. The default is Charts if run A has many
+/// The open tab.
+pub fn tab(session: &Session) -> Tab {
+    session.tab.unwrap_or(Tab::Timeline(timeline_view(session)))
+}
+
+/// The open timeline view. Under any other tab, and by default, it is Charts if run A has many
 /// sends, and otherwise Story.
 pub fn timeline_view(session: &Session) -> TimelineView {
-    session
-        .timeline_view
-        .unwrap_or_else(|| TimelineView::for_run(&session.result().run))
+    match session.tab {
+        Some(Tab::Timeline(view)) => view,
+        _ => TimelineView::for_run(&session.result().run),
+    }
 }
 
 /// Builds the timeline of run A, and of run B during a comparison. Omits events hidden by an

@@ -8,7 +8,7 @@ use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis};
 use highwater_core::scenario::{Action, Expected, nearest, time};
 use highwater_core::sim::Instant;
 use highwater_diagram::messages::Retries;
-use highwater_diagram::part::FigurePart;
+use highwater_diagram::part::{FigurePart, PartView};
 use highwater_diagram::style::Theme;
 use highwater_diagram::view::TimelineView;
 use highwater_summary::answer::Data;
@@ -20,7 +20,7 @@ use super::views;
 use crate::figure::{FigureSpec, fragment};
 use crate::link::message::HostRequest;
 use crate::link::widget::Height;
-use crate::link::{self, LinkError, Playhead, widget};
+use crate::link::{self, LinkError, Playhead, Tab, widget};
 use crate::question;
 use highwater_diagram::svg::Tenths;
 
@@ -101,8 +101,7 @@ impl Session {
     /// Prepares a script with traffic for a reader who will break it: live play waits a few
     /// seconds in, in Charts, and the traffic extends itself.
     pub fn cue_running_cluster(&mut self) {
-        self.messages = false;
-        self.timeline_view = Some(TimelineView::Charts);
+        self.tab = Some(Tab::Timeline(TimelineView::Charts));
         self.extends_traffic = true;
         self.cue_live_play();
 
@@ -179,10 +178,14 @@ impl Session {
     fn agree_on_messages(&mut self, figure: &mut FigureSpec) {
         // A table opens its runs as timelines, and a question is asked about them.
         let needs_timelines = !figure.rows.is_empty() || figure.question.is_some();
-        if self.messages && figure.accepts_messages_view() && !needs_timelines {
+        if self.tab == Some(Tab::Messages) && figure.accepts_messages_view() && !needs_timelines {
             figure.set_part_visible(FigurePart::Requests, true);
         }
-        self.messages |= figure.parts.has(FigurePart::Requests);
+        // Timelines beside the sequence diagram keep the view that the link names.
+        let keeps_view = self.tab.is_some() && figure.parts.has_any(&[PartView::Timelines]);
+        if figure.parts.has(FigurePart::Requests) && !keeps_view {
+            self.tab = Some(Tab::Messages);
+        }
     }
 
     /// The instant at which `figure` opens, if its diagram has a better one than the lab's default.
@@ -235,7 +238,7 @@ impl Session {
         let has_moment = figure.parts.has(FigurePart::Cluster) || figure.question.is_some();
         if has_moment && view.playhead.is_none() {
             view.playhead = Some(self.link_playhead());
-            view.timeline_view = Some(views::timeline_view(self));
+            view.tab = Some(views::tab(self));
         }
 
         let mut attributes = figure.attributes();

@@ -13,7 +13,7 @@ use super::worked_example::{self, is_worked_example};
 use crate::controls::{Button, Buttons};
 use crate::figure::names::unique_offsets;
 use crate::figure::{AnswerLength, FigureSpec, fragment};
-use crate::link::{self, Playhead};
+use crate::link::{self, Playhead, Tab};
 use crate::session::{Session, views};
 use crate::toggle::Toggle;
 
@@ -116,7 +116,11 @@ impl EmbedForm {
     pub(super) fn of_query(query: &str, session: &Session, locale: Locale) -> EmbedForm {
         let options = link::widget::read(query);
         let view = link::read(&options.link).view;
-        let timeline_view = views::timeline_view(session);
+        let timeline_view = match view.tab {
+            // The session may be in the editor, into which the query was pasted.
+            Some(Tab::Timeline(named)) => named,
+            _ => views::timeline_view(session),
+        };
         let typed = |name| link::query::plain(query, name);
         let language = view.language.and_then(|tag| Locale::of_tag(&tag));
 
@@ -394,11 +398,13 @@ impl EmbedForm {
         } else {
             None
         };
-        view.messages = self.figure.parts.has(FigurePart::Requests);
-        view.timeline_view = Some(self.timeline_view);
+        view.tab = if self.figure.parts.has(FigurePart::Requests) {
+            Some(Tab::Messages)
+        } else {
+            (self.kind != FigureKind::Table).then_some(Tab::Timeline(self.timeline_view))
+        };
         if self.kind == FigureKind::Table {
             view.against = None;
-            view.timeline_view = None;
         }
     }
 

@@ -13,6 +13,7 @@ use highwater_summary::answer::Answer;
 use highwater_summary::trial::{AnswerDiff, SettingsChange};
 
 use crate::link::Playhead;
+use crate::link::Tab;
 use crate::session::{Session, views};
 use crate::toggle::Toggle;
 
@@ -55,10 +56,10 @@ impl FigureKind {
     /// The kind that matches the session's current view. The Steps view has no kind of its own and
     /// maps to `Story`.
     pub fn of(session: &Session) -> FigureKind {
-        match views::timeline_view(session) {
-            _ if session.messages => FigureKind::Messages,
-            TimelineView::Charts => FigureKind::Charts,
-            TimelineView::Story | TimelineView::Steps => FigureKind::Story,
+        match views::tab(session) {
+            Tab::Messages => FigureKind::Messages,
+            _ if views::timeline_view(session) == TimelineView::Charts => FigureKind::Charts,
+            _ => FigureKind::Story,
         }
     }
 

@@ -5,9 +5,11 @@ use highwater_core::scenario::{Action, Script, Step, Traffic, When, print_action
 use highwater_diagram::view::TimelineView;
 
 use super::statements::StatementEdits;
+use crate::link::Tab;
 use crate::session::flip::BeforeFlip;
 use crate::session::state::Session;
 use crate::session::traffic::TrafficPeriod;
+use crate::session::views;
 
 const NEW_TRAFFIC: Traffic = Traffic::new(Millis(500), Millis(60_000));
 /// Traffic lasts this long after a click, which is enough for a stalled follower to leave the ISR.
@@ -50,8 +52,9 @@ impl Session {
 
         if self.error.is_none() {
             self.extends_traffic = true;
-            self.messages = false;
-            self.timeline_view = Some(TimelineView::Charts);
+            if views::tab(self).is_diagram() {
+                self.tab = Some(Tab::Timeline(TimelineView::Charts));
+            }
         }
     }
 

@@ -140,13 +140,13 @@ fn expanded_pauses_round_trip_and_other_times_are_reported() {
 fn the_messages_view_round_trips() {
     let mut session = Session::default();
     let timelines = session.link(None);
-    session.apply(Command::ShowMessages(true));
+    session.apply(Command::OpenTab(Some(Tab::Messages)));
     let link = round_trip(&session);
     assert_eq!(link, timelines.replace("v=1", "at=end&view=messages&v=1"));
-    assert!(Session::from_link(&link).messages);
+    assert_eq!(Session::from_link(&link).tab, Some(Tab::Messages));
     // Back to a link of the timelines.
     session.apply(Command::OpenLink(timelines));
-    assert!(!session.messages);
+    assert_eq!(session.tab, None);
     let wrong = Session::from_link("?view=mesages&v=1");
     let errors = &wrong.opened().unwrap().mistakes;
     assert_eq!((errors.len(), errors[0].part.as_str()), (1, "view"));
@@ -429,4 +429,12 @@ fn an_unknown_recording_is_reported_with_a_suggestion() {
     };
     assert_eq!((mistake.part.as_str(), mistake.place), ("recording", 2));
     assert_eq!(mistake.instead.as_deref(), Some("acks-1-lost.elr"));
+}
+
+#[test]
+fn the_editor_has_the_playhead_of_the_default_view() {
+    let mut session = Session::default();
+    let story = session.link(None);
+    session.apply(Command::OpenTab(Some(Tab::Script)));
+    assert_eq!(round_trip(&session), story.replace("v=1", "tab=script&v=1"));
 }

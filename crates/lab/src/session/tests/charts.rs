@@ -10,15 +10,16 @@ use highwater_i18n::answer::format_part;
 use highwater_summary::Part;
 
 use super::open;
+use crate::link::Tab;
 use crate::session::{Command, Session, library, views};
 
 #[test]
 fn a_change_of_view_keeps_the_playhead_and_so_does_its_link() {
     let mut session = Session::from_link("?scenario=four-toggles&v=1");
     let end = session.playhead();
-    let views = [TimelineView::Steps, TimelineView::Charts].map(Command::SetTimelineView);
-    for command in views.into_iter().chain([Command::ShowMessages(true)]) {
-        session.apply(command);
+    let views = [TimelineView::Steps, TimelineView::Charts].map(Tab::Timeline);
+    for tab in views.into_iter().chain([Tab::Messages, Tab::Script]) {
+        session.apply(Command::OpenTab(Some(tab)));
         assert_eq!(session.playhead(), end);
         assert_eq!(Session::from_link(&session.link(None)).playhead(), end);
     }

@@ -10,9 +10,10 @@ use highwater_summary::trial::SettingsChange;
 use super::playback::{finish, new_cluster};
 use super::{at, open, set};
 use crate::link::RUNNING_CLUSTER_QUERY;
+use crate::link::Tab;
 use crate::session::playback::Progress;
 use crate::session::present::Present;
-use crate::session::{Command, Session, views};
+use crate::session::{Command, Session};
 
 pub(super) const RUNNING_CLUSTER_SCRIPT: &str =
     "set client=java\nat 0ms traffic every 500ms for 60s\n";
@@ -34,10 +35,10 @@ pub(super) fn now(session: &Session) -> Option<u64> {
 #[test]
 fn the_running_cluster_is_a_new_one_that_keeps_sending() {
     let mut switched = new_cluster();
-    switched.apply(Command::ShowMessages(true));
+    switched.apply(Command::OpenTab(Some(Tab::Messages)));
     switched.apply(Command::KeepSending(true));
-    assert!(switched.playing() && switched.is_sending() && !switched.messages);
-    assert_eq!(views::timeline_view(&switched), TimelineView::Charts);
+    assert!(switched.playing() && switched.is_sending());
+    assert_eq!(switched.tab, Some(Tab::Timeline(TimelineView::Charts)));
     assert_eq!(&**switched.text(), RUNNING_CLUSTER_SCRIPT);
 
     let mut linked = Session::from_link(RUNNING_CLUSTER_QUERY);

@@ -8,6 +8,7 @@ use highwater_diagram::view::TimelineView;
 
 use super::playback::{click, controls, finish, new_cluster, view};
 use super::set;
+use crate::link::Tab;
 use crate::session::{Command, Session};
 
 const SEND: (Node, &str) = (Node::Producer, "Send a record");
@@ -28,7 +29,7 @@ fn click_and_watch(session: &mut Session, clicks: &[(Node, &str)]) {
 fn stalled(acks: &str, timeline_view: TimelineView) -> Session {
     let mut session = new_cluster();
     session.apply(set("acks", acks));
-    session.apply(Command::SetTimelineView(timeline_view));
+    session.apply(Command::OpenTab(Some(Tab::Timeline(timeline_view))));
     click_and_watch(&mut session, &[pause(2), pause(3), SEND]);
     session
 }
