@@ -135,7 +135,7 @@ fn consequence_phrases(
     let has_election = election.is_some();
     phrases.extend(election);
     phrases.extend(describe_truncations(text, run, events));
-    phrases.extend(retries::describe_redirected_retry(text, run, events));
+    phrases.extend(retries::describe_retry(text, events));
     // After an election, omit the ISR, because the brokers' cells already show who is in sync.
     if with_isr && !has_election {
         phrases.extend(describe_isr_change(text, changes));
@@ -143,7 +143,7 @@ fn consequence_phrases(
 
     phrases.extend(fetches::describe_last_round(text, run, scene));
     phrases.extend(describe_unexpected_replication(text, run, index, events));
-    phrases.extend(describe_last_refused_append(text, events, changes));
+    phrases.extend(describe_last_refused_append(text, index, events));
     // A broker that has exited waits for nothing.
     let is_superseded = |event: &Event| match event.kind {
         EventKind::RegistrationRefused { broker, .. } => exits.iter().any(|it| it.broker == broker),
@@ -155,11 +155,8 @@ fn consequence_phrases(
 }
 
 /// Explains the last append that was refused since the partition last changed.
-fn describe_last_refused_append(
-    text: &Text,
-    events: &[Event],
-    changes: &[PartitionChange],
-) -> Option<String> {
+fn describe_last_refused_append(text: &Text, index: &RunIndex, events: &[Event]) -> Option<String> {
+    let changes = index.partition_changes_in(events);
     // Apart from min ISR, a rejection is worth mentioning only if a send fails for good.
     let has_failed_send = events.iter().any(|e| {
         matches!(
@@ -176,7 +173,7 @@ fn describe_last_refused_append(
         .iter()
         .rev()
         .take_while(|e| changes.last().is_none_or(|change| e.id > change.event))
-        .find_map(|event| describe_refused_append(text, event, has_failed_send))
+        .find_map(|event| describe_refused_append(text, index, event, has_failed_send))
 }
 
 /// Explains a delay of at least [`LONG_PAUSE`] before the scene's first step, as in
@@ -378,24 +375,41 @@ fn appended_before(run: &Run, election: EventId, records: &[u64]) -> Vec<u64> {
 
 /// Explains a refused append, as in "1 in sync, 2 required". Skips a "not leader" error unless a
 /// send failed for good.
-fn describe_refused_append(text: &Text, event: &Event, has_failed_send: bool) -> Option<String> {
+fn describe_refused_append(
+    text: &Text,
+    index: &RunIndex,
+    event: &Event,
+    has_failed_send: bool,
+) -> Option<String> {
     let EventKind::AppendRefused { broker, error, .. } = event.kind else {
         return None;
     };
-    let cause = &event.cause;
-    match (
-        error,
-        cause.value(Quantity::CommittedIsr(broker)),
-        cause.value(Quantity::MinIsr),
-    ) {
-        (KafkaError::NotEnoughReplicas, Some(Value::Brokers(isr)), Some(Value::Count(min))) => {
-            Some(say!(text, SceneTooFew, n = isr.len(), min = *min))
+    match error {
+        KafkaError::NotEnoughReplicas => {
+            isr_shortage(index, event).map(|(n, min)| say!(text, SceneTooFew, n, min))
         }
         _ if error.is_not_leader() => {
             has_failed_send.then(|| say!(text, BlockerWrongLeader, broker))
         }
         _ => has_failed_send.then(|| say!(text, SceneRejected, broker)),
     }
+}
+
+/// The size of the ISR and min ISR, if `event` refuses an append because the ISR is too small. It
+/// counts the controller's ISR, because a replaced leader's is out of date.
+pub(super) fn isr_shortage(index: &RunIndex, event: &Event) -> Option<(u64, u64)> {
+    let EventKind::AppendRefused {
+        error: KafkaError::NotEnoughReplicas,
+        ..
+    } = event.kind
+    else {
+        return None;
+    };
+    let Some(&Value::Count(min)) = event.cause.value(Quantity::MinIsr) else {
+        return None;
+    };
+    let n = index.status_after_events(event.id.0).partition.isr.len() as u64;
+    (1..min).contains(&n).then_some((n, min))
 }
 
 /// Describes an uncommon event, such as a refused registration. Returns `None` for other events.

@@ -5,7 +5,9 @@ use highwater_core::kafka::ids::Millis;
 use highwater_i18n::answer::describe_outage_cause;
 use highwater_i18n::say;
 use highwater_summary::scenes::{Opening, Scene};
-use highwater_summary::{ClusterStatus, LONG_WAIT, Service, ServiceOutage, WaitReason};
+use highwater_summary::{
+    ClusterStatus, LONG_WAIT, NOTICEABLE, Service, ServiceOutage, WaitPeriod, WaitReason,
+};
 
 use super::context::{SceneContext, serves_clients};
 use super::takeover::Takeover;
@@ -37,17 +39,31 @@ fn scene_at(context: &SceneContext<'_>, at: Millis) -> usize {
     begun.saturating_sub(1)
 }
 
-/// The index of the scene in which an outage begins. Of several in that millisecond, it is the one
-/// that causes the outage.
+/// When a fault begins to hold up an outage's client. The outage counts from the send that it
+/// delays, which may have been on its ordinary way for a moment.
+pub fn onset(outage: &ServiceOutage) -> Millis {
+    use WaitReason::{Followers, Network, ProducerQueue};
+
+    let start = outage.period.start;
+    let is_ordinary = |period: &&WaitPeriod| {
+        matches!(period.by, ProducerQueue | Network | Followers { .. })
+            && period.end_or_forever() < start.plus(NOTICEABLE)
+    };
+    let last = outage.periods.iter().take_while(is_ordinary).last();
+    last.map_or(start, |period| period.end_or_forever().max(start))
+}
+
+/// The index of the scene in which an outage begins. Of several between its start and its
+/// [`onset`], it is the one that causes the outage.
 fn first_scene(context: &SceneContext<'_>, outage: &ServiceOutage) -> Option<usize> {
     let start = outage.period.start;
-    if start > context.limit {
+    if onset(outage) > context.limit {
         return None;
     }
 
-    let mut first = scene_at(context, start);
+    let mut first = scene_at(context, onset(outage));
     while let [.., previous, scene] = &context.scenes[..=first]
-        && previous.start.at == start
+        && (previous.start.at == start || scene.start.at > start)
         && previous.opening != Opening::Start
         && has_cause(
             context.index().status_after_events(scene.events.start),

@@ -1,23 +1,28 @@
-//! Explains records that reach a new leader by a retry. A row would otherwise suggest that they
-//! were fetched from the old one.
+//! Explains records that reach the leader by a retry. A row would otherwise suggest that their
+//! first request arrived, or that a new leader fetched them from the old one.
 
 use highwater_core::kafka::event::{Event, EventKind};
-use highwater_core::kafka::ids::{BrokerId, SendId};
 use highwater_core::kafka::map::Set;
 use highwater_core::kafka::record::Payload;
-use highwater_core::sim::Run;
 use highwater_i18n::{Arg, Text, say};
 
-/// Names the records that a leader appends in `events` after the producer had sent them to another
-/// broker.
-pub fn describe_redirected_retry(text: &Text, run: &Run, events: &[Event]) -> Option<String> {
-    let (last_retry, leader) = events.iter().rev().find_map(|event| match event.kind {
-        EventKind::ProduceSent {
-            attempt: 2.., to, ..
-        } => Some((event.id, to)),
-        _ => None,
-    })?;
-    let redirected = sends_to_other_brokers(&run.events[..last_retry.0 as usize], leader);
+/// Names the records that the producer resends in `events`, and that the leader then appends.
+pub fn describe_retry(text: &Text, events: &[Event]) -> Option<String> {
+    let mut resent = Set::new();
+    let mut leader = None;
+    for event in events {
+        if let EventKind::ProduceSent {
+            send,
+            attempt: 2..,
+            to,
+            ..
+        } = event.kind
+        {
+            resent.insert(send);
+            leader = Some(to);
+        }
+    }
+    let leader = leader?;
 
     let mut records = Vec::new();
     for event in events {
@@ -29,7 +34,7 @@ pub fn describe_redirected_retry(text: &Text, run: &Run, events: &[Event]) -> Op
         } = event.kind
             && let Payload::Records { first } = batch.payload
             && broker == leader
-            && redirected.contains(&send)
+            && resent.contains(&send)
         {
             records.extend(first..first + batch.count);
         }
@@ -46,16 +51,4 @@ pub fn describe_redirected_retry(text: &Text, run: &Run, events: &[Event]) -> Op
         records = Arg::RecordList(&records),
         broker = leader
     ))
-}
-
-fn sends_to_other_brokers(events: &[Event], broker: BrokerId) -> Set<SendId> {
-    let mut sends = Set::new();
-    for event in events {
-        if let EventKind::ProduceSent { send, to, .. } = event.kind
-            && to != broker
-        {
-            sends.insert(send);
-        }
-    }
-    sends
 }

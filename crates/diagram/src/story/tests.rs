@@ -1,6 +1,7 @@
 mod elections;
 mod fetches;
 mod moments;
+mod reports;
 mod start;
 
 use highwater_core::kafka::ids::Offset;
@@ -710,18 +711,18 @@ fn logs_without_epochs_show_none_but_mark_where_they_differ() {
 }
 
 #[test]
-fn a_retry_is_named_only_if_another_broker_stores_it() {
+fn a_retry_is_named_only_if_a_broker_stores_it() {
     let crash = "pause-fetch 2,3 / at 1.2s produce / at 1.3s kill 1 / at 1.3s resume-fetch 2,3";
     assert_tells(
         &[&run(&format!("set client=java acks=all / {crash}"))],
         "Broker 2 leads; the producer resends m1 to broker 2 … m1 acked",
     );
+    assert_tells(&[&run("lost-ack")], "The producer resends m1 to broker 1");
 
     for script in [
         &format!("set client=java acks=1 / {crash}"),
         &format!("set retries=0 acks=all / {crash}"),
         &format!("set client=java acks=all min.insync.replicas=3 / {crash}"),
-        "lost-ack",
     ] {
         let story = lines(&[&run(script)], None).join("\n");
         assert!(!story.contains("resends"), "{story}");

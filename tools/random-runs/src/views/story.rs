@@ -165,7 +165,12 @@ fn check_story_shows_outages(
         let end = period
             .end
             .map(|end| (last_rows(end), duration(end.since(period.start))));
-        (story.rows[number_at(period.start) - 1].start.at, end)
+        // A send that left a moment before the fault starts the outage, but the fault's row tells it.
+        let row_at = |at| story.rows[number_at(at) - 1].start.at;
+        (
+            row_at(period.start)..=row_at(period.start.plus(NOTICEABLE)),
+            end,
+        )
     });
     let expected: Vec<_> = expected.collect();
 
@@ -197,7 +202,7 @@ fn check_story_shows_outages(
 
     let mut pairs = shown.iter().zip(&expected);
     let agrees = pairs.all(|(shown, expected)| {
-        shown.0 == expected.0
+        expected.0.contains(&shown.0)
             && match (&shown.1, &expected.1) {
                 (Some((row, length)), Some((rows, right))) => rows.contains(row) && length == right,
                 (shown, expected) => shown.is_none() && expected.is_none(),
