@@ -1,6 +1,6 @@
 import type { Page } from "@playwright/test";
 import { expectAccessible } from "../helpers/axe";
-import { box, button, editor, LAB, showTab, title } from "../helpers/lab";
+import { box, button, editor, LAB, showTab, title, toggle } from "../helpers/lab";
 import { expect, open, test } from "../helpers/page";
 
 async function openEditor(page: Page) {
@@ -72,4 +72,28 @@ test("a JSON scenario that is pasted into the editor opens", async ({ page, cont
   await expect(title(page)).toContainText("From JSON");
   await expect(editor(page)).toHaveValue(/kill 1/);
   await expect(editor(page)).toHaveAttribute("aria-invalid", "false");
+});
+
+test("Ctrl+Z in the editor is the lab's Undo", async ({ page }) => {
+  await openEditor(page);
+  const original = await editor(page).inputValue();
+  await toggle(page, "ELR", "on").check();
+  await expect(editor(page)).not.toHaveValue(original);
+  const flipped = await editor(page).inputValue();
+
+  await editor(page).focus();
+  await page.keyboard.press("Control+Home");
+  await page.keyboard.insertText("# a");
+  await page.keyboard.insertText(" note\n");
+  await page.keyboard.press("Control+z");
+  await expect(editor(page)).toHaveValue(flipped);
+  await page.keyboard.press("Control+z");
+  await expect(editor(page)).toHaveValue(original);
+  await expect(toggle(page, "ELR", "off")).toBeChecked();
+
+  // Typing goes on where the restored edit ends.
+  await page.keyboard.press("Control+Shift+z");
+  await page.keyboard.press("Control+Shift+z");
+  await page.keyboard.insertText("# more\n");
+  await expect(editor(page)).toHaveValue(`# a note\n# more\n${flipped}`);
 });

@@ -4,7 +4,7 @@ use highwater_lab::session::{Command, Session};
 use leptos::ev;
 use leptos::prelude::*;
 use wasm_bindgen::JsCast;
-use web_sys::{Element, Event};
+use web_sys::{Element, Event, KeyboardEvent};
 
 use super::state::Page;
 use crate::browser::observe::on_window;
@@ -27,6 +27,19 @@ pub fn is_typing(event: &Event) -> bool {
     )
 }
 
+/// The Undo or Redo that a key press asks for.
+pub fn history_command(event: &KeyboardEvent) -> Option<Command> {
+    let control = event.ctrl_key() || event.meta_key();
+    match event.key().as_str() {
+        // AltGr types letters, and reports Ctrl with Alt.
+        _ if event.alt_key() => None,
+        "z" | "Z" if control && event.shift_key() => Some(Command::Redo),
+        "z" | "Z" if control => Some(Command::Undo),
+        "y" if event.ctrl_key() => Some(Command::Redo),
+        _ => None,
+    }
+}
+
 pub fn handle_shortcuts(page: Page) {
     // A clicked button keeps the focus, but Space should then play the run instead of pressing that
     // button again.
@@ -45,9 +58,7 @@ pub fn handle_shortcuts(page: Page) {
 
         let control = event.ctrl_key() || event.meta_key();
         let command = match event.key().as_str() {
-            "z" | "Z" if control && event.shift_key() => Command::Redo,
-            "z" | "Z" if control => Command::Undo,
-            "y" if event.ctrl_key() => Command::Redo,
+            _ if let Some(command) = history_command(&event) => command,
             // Fields and scrolling regions use the arrow keys and Space themselves.
             _ if control || is_within(&event, "input, select, pre, [role=region]") => return,
             "ArrowLeft" => Command::Seek(page.lab.peek(Session::previous_button_target)),

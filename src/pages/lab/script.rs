@@ -7,9 +7,10 @@ use highwater_lab::error_span::ErrorSpan;
 use highwater_lab::session::Command;
 use leptos::prelude::*;
 use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlTextAreaElement};
+use web_sys::{Element, HtmlTextAreaElement, KeyboardEvent};
 
 use super::files::{OpenButton, SaveScriptButton};
+use super::keyboard::history_command;
 use super::state::use_page;
 use crate::browser::scroll;
 use crate::components::copy_button::CopyButton;
@@ -56,6 +57,24 @@ fn ScriptText(script: Signal<String>) -> impl IntoView {
         lab.dispatch(Command::EditText(event_target_value(&event)));
     };
 
+    // The browser's own history knows nothing of the edits that toggles and buttons make.
+    let undo_or_redo = move |event: KeyboardEvent| {
+        let Some(command) = history_command(&event) else {
+            return;
+        };
+        event.prevent_default();
+        lab.dispatch(command);
+
+        let editor: HtmlTextAreaElement = event_target(&event);
+        let before = editor.value();
+        let after = lab.peek(|session| session.text().clone());
+        if before != *after {
+            let caret = end_of_change(&before, &after);
+            editor.set_value(&after);
+            let _ = editor.set_selection_range(caret, caret);
+        }
+    };
+
     let line_count = Memo::new(move |_| lab.script.read().split('\n').count());
     let numbers = move || {
         let numbers: Vec<_> = (1..=line_count.get()).map(|it| it.to_string()).collect();
@@ -77,6 +96,7 @@ fn ScriptText(script: Signal<String>) -> impl IntoView {
                 aria-describedby=move || invalid.get().then_some("script-errors")
                 prop:value=script
                 on:input=edit
+                on:keydown=undo_or_redo
                 on:change=move |_| lab.dispatch(Command::FinishTyping)
                 on:scroll=move |event| scrolled.set(event_target::<Element>(&event).scroll_top())
             />
@@ -88,6 +108,20 @@ fn ScriptText(script: Signal<String>) -> impl IntoView {
             />
         </div>
     }
+}
+
+/// The UTF-16 index in `after` at which its difference from `before` ends.
+fn end_of_change(before: &str, after: &str) -> u32 {
+    let is_same = |(a, b): &(char, char)| a == b;
+    let length = |(same, _): (char, char)| same.len_utf8();
+    let pairs = before.chars().zip(after.chars());
+    let prefix: usize = pairs.take_while(is_same).map(length).sum();
+    let from_end = before[prefix..]
+        .chars()
+        .rev()
+        .zip(after[prefix..].chars().rev());
+    let suffix: usize = from_end.take_while(is_same).map(length).sum();
+    after[..after.len() - suffix].encode_utf16().count() as u32
 }
 
 /// Lists the script's first [`MAX_ERRORS`] errors. Clicking one opens the editor and selects the
