@@ -218,7 +218,7 @@ test("Compare offers the timeout that the answer names", async ({ page }) => {
   await open(page, "?scenario=input-leader-crash&v=1");
   await button(page, "Compare").click();
   await button(page.getByRole("group", { name: "broker.session.timeout.ms" }), "vs 4.5 s").click();
-  await expectInFullVerdict(page, /Reads differs.*A stopped for 9.5\ss.*B stopped for 4/);
+  await expectInFullVerdict(page, /Reads differs.*A \S+=9000 stopped for 9.5\ss.*B \S+=4500 stopped for 4/);
 });
 
 test("the matrix covers every combination and opens a cell as B", async ({ page }) => {

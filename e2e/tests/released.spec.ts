@@ -190,7 +190,7 @@ test("the links of aa7fb9c6 open their tabs", async ({ page }) => {
 
   await open(page, linkOf020("the Cluster tab of a comparison"));
   await expect(clusters(page)).toHaveCount(2);
-  await expectInFullVerdict(page, /m9–m18.*B nothing lost/);
+  await expectInFullVerdict(page, /m9–m18.*B ELR on nothing lost/);
 });
 
 test("a pasted snippet of aa7fb9c6 fills in Share with its names and titles", async ({ page }) => {

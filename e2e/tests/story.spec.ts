@@ -106,3 +106,18 @@ test("a cluster's cell shows its offsets whole or not at all", async ({ page }) 
   await page.setViewportSize({ width: 320, height: 900 });
   await expect.poll(async () => [...new Set(await labelStates())]).toEqual(["absent"]);
 });
+
+test("Story opens on a whole row", async ({ page }) => {
+  for (const size of [{ width: 1440, height: 900 }, { width: 1366, height: 650 }]) {
+    await page.setViewportSize(size);
+    await open(page, LAB);
+    await scrollToPanel(page);
+    const cutRows = () =>
+      story(page).getByRole("row").evaluateAll(([head, ...rows]) => {
+        const edge = head.getBoundingClientRect().bottom;
+        return rows.map((row) => row.getBoundingClientRect()).filter((row) => row.top < edge - 1 && row.bottom > edge + 1).length;
+      });
+    await expect(story(page).getByRole("row").last()).toBeInViewport({ ratio: 0.9 });
+    await expect.poll(cutRows).toBe(0);
+  }
+});

@@ -1,4 +1,4 @@
-//! The line that says what runs A and B are.
+//! Says what runs A and B are.
 
 use highwater_diagram::side::Side;
 use highwater_i18n::say;
@@ -8,6 +8,15 @@ use leptos::prelude::*;
 use crate::i18n::use_text;
 use crate::store::use_lab;
 
+/// A run's letter, and the settings in which it differs from the other.
+#[component]
+pub fn RunName(side: Side) -> impl IntoView {
+    let lab = use_lab();
+    let text = use_text();
+    let settings = move || Some(lab.with_content(|it| differing_settings(text, it))?[side].clone());
+    view! { <span class="run-name"><b class="run-letter">{side.letter()}</b>" "{settings}</span> }
+}
+
 /// Gives each run's letter with the settings in which it differs. Empty outside a comparison.
 #[component]
 pub fn RunKey() -> impl IntoView {
@@ -15,13 +24,10 @@ pub fn RunKey() -> impl IntoView {
     let text = use_text();
     let settings = Memo::new(move |_| lab.with_content(|it| differing_settings(text, it)));
 
-    let run = |(side, settings): (Side, String)| {
-        view! { <span><b class="run-letter">{side.letter()}</b>" "{settings}</span>" " }
-    };
     move || {
         let content = match settings.get()? {
             [a, b] if a == b => say!(text, ComparisonSameSettings).into_any(),
-            both => Side::enumerate(both).map(run).collect_view().into_any(),
+            _ => view! { <RunName side=Side::A />" "<RunName side=Side::B /> }.into_any(),
         };
         Some(view! {
             <p class="run-key" role="group" aria-label=say!(text, ComparisonRuns)>{content}</p>

@@ -73,6 +73,9 @@ pub fn Timelines(
     /// Opens Story at the playhead's row even at the end of the run.
     #[prop(optional)]
     opens_at_playhead: bool,
+    /// Names the run in each row of Story that belongs to only one.
+    #[prop(optional)]
+    names_runs: bool,
 ) -> impl IntoView {
     let lab = use_lab();
     let timelines = use_timelines(Session::horizon);
@@ -86,7 +89,7 @@ pub fn Timelines(
             </Show>
             {move || match timeline_view.get() {
                 TimelineView::Story => view! {
-                    <StoryView timelines options compact folds_legend opens_at_playhead />
+                    <StoryView timelines options compact folds_legend opens_at_playhead names_runs />
                 }.into_any(),
                 TimelineView::Steps => view! { <StepsView timelines options /> }.into_any(),
                 TimelineView::Charts => view! { <ChartsView panels has_switch=true /> }.into_any(),

@@ -17,8 +17,11 @@ use highwater_lab::session::playback::Progress;
 use highwater_lab::session::{Command, views};
 use leptos::html::Div;
 use leptos::prelude::*;
+use wasm_bindgen::JsCast;
+use web_sys::HtmlElement;
 
 use super::{RunTimelines, scroll};
+use crate::browser::fit::select_all;
 use crate::browser::observe::use_width;
 use crate::components::legend::Legend;
 use crate::i18n::{use_run_text, use_text};
@@ -54,6 +57,8 @@ struct StoryState {
     /// The index of the row that decides the result: the first loss, or else the last cause.
     deciding: Memo<Option<usize>>,
     width: Memo<u32>,
+    /// Whether a row that belongs to one run names it.
+    names_runs: bool,
 }
 
 impl StoryState {
@@ -62,6 +67,7 @@ impl StoryState {
         options: Memo<TimelineOptions>,
         scroller: NodeRef<Div>,
         compact: Signal<bool>,
+        names_runs: bool,
     ) -> StoryState {
         let story = use_story(timelines, options);
         let opened = RwSignal::new(None);
@@ -77,6 +83,7 @@ impl StoryState {
             folding: FoldedRows::new(story, scroller, compact, opened),
             deciding: Memo::new(move |_| deciding_row(&story.read())),
             width: use_width(scroller),
+            names_runs,
         }
     }
 
@@ -150,26 +157,20 @@ pub fn StoryView(
     folds_legend: bool,
     /// Opens at the playhead's row even at the end of the run, instead of the deciding row.
     opens_at_playhead: bool,
+    /// Names the run in each row that belongs to only one.
+    names_runs: bool,
 ) -> impl IntoView {
     let text = use_text();
     let run_text = use_run_text();
     let scroller = NodeRef::<Div>::new();
-    let state = StoryState::new(timelines, options, scroller, compact);
+    let state = StoryState::new(timelines, options, scroller, compact, names_runs);
     let StoryState {
         story, log_names, ..
     } = state;
 
     play_by_event_while_expanded(state);
     follow_playhead(state, scroller);
-    reveal_opening_row(
-        state,
-        scroller,
-        if opens_at_playhead {
-            LAST_ROW
-        } else {
-            "[data-deciding]"
-        },
-    );
+    reveal_opening_row(state, scroller, opens_at_playhead);
 
     let count = Memo::new(move |_| story.read().rows.len());
     let layout =
@@ -214,6 +215,7 @@ pub fn StoryView(
                 </For>
                 <FoldedRowsLine state index=count />
             </div>
+            {opens_at_playhead.then(|| view! { <div /> })}
         </div>
         {if folds_legend {
             view! {
@@ -257,8 +259,9 @@ fn play_by_event_while_expanded(state: StoryState) {
     });
 }
 
-/// Scrolls to `row` when the run changes, unless the user is following another.
-fn reveal_opening_row(state: StoryState, scroller: NodeRef<Div>, row: &'static str) {
+/// Scrolls to the last or the deciding row when the run changes, unless the user is following
+/// another.
+fn reveal_opening_row(state: StoryState, scroller: NodeRef<Div>, opens_at_last: bool) {
     let is_wide = Memo::new(move |_| state.width.get() > PHONE_WIDTH);
     Effect::new(move || {
         state.story.track();
@@ -266,10 +269,40 @@ fn reveal_opening_row(state: StoryState, scroller: NodeRef<Div>, row: &'static s
             .current
             .get_untracked()
             .or(state.opened.get_untracked());
-        if is_wide.get() && followed.is_none() {
-            scroll::reveal_as_last(scroller, row);
+        if !is_wide.get() || followed.is_some() {
+            return;
+        }
+
+        if opens_at_last {
+            scroll::reveal_as_last(scroller, LAST_ROW);
+            request_animation_frame(move || _ = scroll_past_cut_row(scroller));
+        } else {
+            scroll::reveal_as_last(scroller, "[data-deciding]");
         }
     });
+}
+
+/// Scrolls past a row that the headings partly cover, unless it is the last. The story is already
+/// at its end, so a spacer below it makes the room.
+fn scroll_past_cut_row(scroller: NodeRef<Div>) -> Option<()> {
+    let scroller = scroller.try_get_untracked()??;
+    let spacer = HtmlElement::style(scroller.last_element_child()?.unchecked_ref());
+    spacer.remove_property("height").ok()?;
+
+    let rows = select_all(&scroller, ".st-row");
+    let [head, rows @ .., _] = &rows[..] else {
+        return None;
+    };
+    let edge = head.get_bounding_client_rect().bottom();
+    let mut areas = rows.iter().map(|row| row.get_bounding_client_rect());
+    let cut = areas.find(|area| area.top() < edge - 1.0 && edge < area.bottom())?;
+
+    let distance = (cut.bottom() - edge).round() as i32;
+    spacer
+        .set_property("height", &format!("{distance}px"))
+        .ok()?;
+    scroller.set_scroll_top(scroller.scroll_top() + distance);
+    Some(())
 }
 
 /// Keeps the current scene in view, and the last one when playback ends. Does not scroll while a

@@ -9,8 +9,8 @@ use leptos::prelude::*;
 
 use super::tiles::AnswerTiles;
 use crate::components::live::AnswerLater;
-use crate::components::playback::caption::name_differing_runs;
 use crate::components::prevention::PreventedByLine;
+use crate::components::run_key::RunName;
 use crate::components::run_warnings::RunWarnings;
 use crate::i18n::use_run_text;
 use crate::store::use_lab;
@@ -22,16 +22,30 @@ pub fn FullVerdict() -> impl IntoView {
     let text = use_run_text();
     let has_errors = lab.select(|session| !session.errors().is_empty());
 
-    let present_cause = Memo::new(move |_| {
-        let now = lab.present.get()?;
+    let present_causes = Memo::new(move |_| {
         let text = &text.get();
-        let cause = |side| Some(Present::new(text, &lab.result(side), now).cause());
-        name_differing_runs(text, lab, cause).map(|it| with_non_breaking_durations(&it))
+        let mut causes = Vec::new();
+        if let Some(now) = lab.present.get() {
+            let cause = |side| Present::new(text, &lab.result(side), now).cause();
+            causes.push(cause(Side::A));
+            causes.extend(lab.run_b.read().is_some().then(|| cause(Side::B)));
+        }
+        causes.dedup();
+        causes
     });
-    let of_present = move || view! { <p>{present_cause}</p><AnswerLater /> };
+    let lines = move || {
+        let causes = present_causes.get();
+        let differ = causes.len() > 1;
+        let line = |(side, cause): (Side, String)| {
+            let name = differ.then(|| view! { <RunName side />" " });
+            view! { <p hidden=cause.is_empty()>{name}{with_non_breaking_durations(&cause)}</p> }
+        };
+        Side::enumerate(causes).map(line).collect_view()
+    };
+    let of_present = move || view! { {lines}<AnswerLater /> };
 
     view! {
-        <AnswerTiles />
+        <AnswerTiles names_runs=true />
         <div class="verdict-full" hidden=has_errors>
             <Show when=move || !lab.is_live.get() fallback=of_present>
                 <Findings />
@@ -51,10 +65,9 @@ pub fn Findings() -> impl IntoView {
     let verdict = move |side: Side| {
         let text = &text.get();
         let headline = headline::full_verdict(text, lab.result(side).answer());
-        let letter = lab.run_b.read().is_some().then_some(side.letter());
         view! {
             <p>
-                {letter.map(|letter| view! { <b class="run-letter">{letter}</b>" " })}
+                {lab.run_b.read().is_some().then(|| view! { <RunName side />" " })}
                 <strong>{with_non_breaking_durations(&headline.title)}</strong>" "
                 {with_non_breaking_durations(&text.sentences(headline.details))}
             </p>

@@ -6,12 +6,17 @@ use highwater_i18n::answer::{Part, PartText, Severity};
 use highwater_i18n::say;
 use leptos::prelude::*;
 
+use crate::components::run_key::RunName;
 use crate::i18n::{use_run_text, use_text};
 use crate::store::use_lab;
 
 #[component]
-pub fn AnswerTiles() -> impl IntoView {
-    let tiles = Part::ALL.map(|part| view! { <TileView part /> });
+pub fn AnswerTiles(
+    /// Names the runs of a comparison. A figure has no room, and names them in its heading.
+    #[prop(optional)]
+    names_runs: bool,
+) -> impl IntoView {
+    let tiles = Part::ALL.map(|part| view! { <TileView part names_runs /> });
     view! { <dl class="answer">{tiles}</dl> }
 }
 
@@ -27,7 +32,7 @@ pub fn severity_class(severity: Severity) -> &'static str {
 /// Shows the data, copies, writes or reads result of run A, and of run B during a comparison.
 /// During live play it shows the present.
 #[component]
-fn TileView(part: Part) -> impl IntoView {
+fn TileView(part: Part, names_runs: bool) -> impl IntoView {
     let lab = use_lab();
     let text = use_text();
     let run_text = use_run_text();
@@ -39,7 +44,8 @@ fn TileView(part: Part) -> impl IntoView {
     let value = move |words: PartText, side: Option<Side>| {
         view! {
             <dd class=severity_class(words.severity)>
-                {side.map(|side| view! { <b class="run-letter">{side.letter()}</b>" " })}
+                {side.filter(|_| names_runs).map(|side| view! { <RunName side />" " })}
+                {side.filter(|_| !names_runs).map(|side| view! { <b class="run-letter">{side.letter()}</b>" " })}
                 <strong>{with_non_breaking_durations(&words.value)}</strong>" "
                 <small>{with_non_breaking_durations(&words.note)}</small>
             </dd>

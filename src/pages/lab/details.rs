@@ -14,6 +14,7 @@ use super::state::use_page;
 use crate::components::inspector::Inspector;
 use crate::components::live::AnswerLater;
 use crate::components::records::RecordsTable;
+use crate::components::run_key::RunKey;
 use crate::components::segmented::Segmented;
 use crate::i18n::use_text;
 
@@ -83,6 +84,7 @@ pub fn DetailsTab() -> impl IntoView {
                 value=shown.into()
                 on_change
             />
+            <RunKey />
             <div>{content}</div>
         </div>
     }

@@ -6,6 +6,7 @@ use highwater_diagram::story::{Role, SceneHeading, StoryRow};
 use highwater_diagram::view::{Panel, TimelineOptions};
 use highwater_i18n::{Text, say};
 use highwater_lab::session::Command;
+use highwater_lab::session::run_names::run_name;
 use leptos::ev::KeyboardEvent;
 use leptos::prelude::*;
 use wasm_bindgen::JsCast;
@@ -69,7 +70,12 @@ pub(super) fn SceneRow(state: StoryState, index: usize) -> impl IntoView {
         state.lab.dispatch(Command::Seek(row.read_untracked().end));
     };
 
-    let title = move || scene_title(text, heading.get());
+    let title = move || {
+        let heading = heading.get();
+        let side = heading.side.filter(|_| state.names_runs);
+        let run = side.map(|side| state.lab.with_content(|it| run_name(text, it, side)));
+        scene_title(text, heading, run)
+    };
 
     let log_count = Memo::new(move |_| {
         if state.shows(Panel::Lag) {
@@ -135,10 +141,11 @@ pub(super) fn SceneRow(state: StoryState, index: usize) -> impl IntoView {
     }
 }
 
-fn scene_title(text: &Text, heading: SceneHeading) -> impl IntoView + use<> {
+fn scene_title(text: &Text, heading: SceneHeading, run: Option<String>) -> impl IntoView + use<> {
     view! {
         <span class="st-number">{heading.number}{heading.letter()}</span>
         <span>
+            {run.map(|run| view! { <small class="st-run">{run}</small>" " })}
             <time>{heading.pause}</time>" "
             <b>{heading.title}</b>" "
             <small class:st-harm=heading.shows_data_loss>{heading.consequences}</small>
