@@ -16,6 +16,8 @@ use crate::svg::escape;
 
 /// In narrower columns, marks merge into bands.
 const MIN_COLUMN_FOR_MARKS: f64 = 4.0;
+/// In narrower columns, the dashes of neighbouring outlines blur, so lacked records share one.
+const MIN_COLUMN_FOR_OUTLINES: f64 = 10.0;
 /// The least width of a band of lost, duplicated or reordered records.
 const MIN_HARM_WIDTH: f64 = 3.0;
 /// Leaves room for a HW line at either end.
@@ -217,6 +219,11 @@ impl<'a> RowStrip<'a> {
         }
 
         let width = (self.column_width * self.sizes.fill).max(MIN_HARM_WIDTH);
+        if mark == RowMark::Lacked && self.column_width < MIN_COLUMN_FOR_OUTLINES {
+            let width = slot.width - self.column_width + width;
+            return shapes.add_rounded(mark, Slot { width, ..slot });
+        }
+
         let is_rounded = self.snapshot.is_stage
             && self.is_broker()
             && !matches!(mark, RowMark::Duplicated | RowMark::Reordered);
