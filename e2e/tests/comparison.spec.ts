@@ -1,7 +1,7 @@
 // Comparisons say what A and B are, and offer only what the run's Kafka release has.
 import type { Page } from "@playwright/test";
 import { expectAccessible } from "../helpers/axe";
-import { box, button, scrollToPanel, stageSentence, story, title, toggle, verdict } from "../helpers/lab";
+import { box, button, openFullVerdict, scrollToPanel, showTab, stageSentence, story, title, toggle, verdict } from "../helpers/lab";
 import { expect, fits, open, test } from "../helpers/page";
 
 const runKey = (page: Page) => page.getByRole("group", { name: "The compared runs" }).first();
@@ -103,3 +103,27 @@ test("the sentence of a live comparison is whole, above its clusters", async ({ 
     expect(end, `at ${seconds} s`).toBeLessThanOrEqual((await box(runNames(page).first())).y + 1);
   }
 });
+
+test("every view and Full verdict name the runs @phone", async ({ page }) => {
+  await open(page, "?scenario=two-restarts&version=0.10&b.version=0.11&v=1");
+  for (const tab of ["Story", "Charts", "Steps", "Messages", "Details"]) {
+    await showTab(page, tab);
+    await expect(page.getByRole("tabpanel"), tab).toContainText(/A:? Kafka 0\.10.*B:? Kafka 0\.11/);
+  }
+
+  const dialog = await openFullVerdict(page);
+  await expect(dialog.getByRole("definition").first()).toContainText("A Kafka 0.10 m2 lost");
+  await expect(dialog.getByRole("paragraph").filter({ hasText: "B Kafka 0.11" })).toHaveCount(1);
+});
+
+for (const lang of ["en", "ko", "zh"]) {
+  test(`a phone shows the whole sentence of a live comparison, in ${lang}`, async ({ page }) => {
+    await page.setViewportSize({ width: 390, height: 664 });
+    const script = "set_client=java_acks=1~0_traffic_every_500ms_for_60s~3200_pause-fetch_2~10200_kill_1";
+    await open(page, `?script=${script}&b.acks=all&b.min.insync.replicas=3&at=22000&live=on&lang=${lang}&v=1`);
+    const sentence = stageSentence(page);
+    await expect(sentence).toContainText(/A[:：].*13.*B[:：]/);
+    if (lang === "en") await expect(sentence).toContainText(/^At \S+\ss: The controller declares broker 1 dead\. A: Broker 2 is elected without 13 acked records, so they are lost\. B: Broker 2/);
+    expect(await sentence.evaluate((it) => it.scrollHeight - it.clientHeight)).toBeLessThanOrEqual(1);
+  });
+}

@@ -43,6 +43,12 @@ for (const [lang, words] of Object.entries(WORDS)) {
   });
 }
 
+test("the stage's sentence has the scene's worst consequence, and Story its numbers", async ({ page }) => {
+  await open(page, "?scenario=four-toggles-traffic&view=story&v=1");
+  await expect(stageSentence(page)).toHaveText("Broker 1 restarts. Broker 1 drops 10 records from its log to match the leader's.");
+  await expect(page.getByRole("table", { name: "Story" })).toContainText(/Broker 1 truncates to \d+/);
+});
+
 test("the hints lead to a loss and to the flip that prevents it, by keyboard alone", async ({ page, clock }) => {
   const tabTo = async (target: Locator, key = "Tab") => {
     for (let count = 0; count < 40 && !(await target.evaluate((node) => node.matches(":focus"))); count++) await page.keyboard.press(key);

@@ -11,6 +11,7 @@ mod context;
 mod fetches;
 mod folds;
 mod legend;
+mod live;
 mod log;
 mod outages;
 mod partition;
@@ -18,6 +19,7 @@ mod reads;
 mod replica;
 mod retries;
 mod rows;
+mod sentence;
 mod takeover;
 #[cfg(test)]
 mod tests;
@@ -43,6 +45,8 @@ use crate::view::Source;
 pub use columns::ColumnWidths;
 pub use consequences::describe_consequences;
 pub use highwater_summary::scenes::Role;
+pub use live::scene_so_far;
+pub use sentence::{SceneSentence, describe_main_consequence};
 pub use title::scene_title;
 
 /// A run and the analyses that its Story view is built from.

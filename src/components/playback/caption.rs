@@ -55,7 +55,7 @@ pub fn politeness(lab: Lab) -> &'static str {
 }
 
 /// The caption for all runs. Reactive.
-fn caption_text(text: &Text, lab: Lab, caption: Caption) -> String {
+pub fn caption_text(text: &Text, lab: Lab, caption: Caption) -> String {
     let a = lab.run.get();
     let limit = lab.peek(Session::until).unwrap_or(a.end());
     let titles = use_context::<Memo<SceneTitles>>().get().unwrap_or_default();
@@ -107,16 +107,13 @@ fn caption_for_run(
             let (index, is_over) = scenes[side]?;
             let scene = result.scenes.all().get(index)?;
 
-            let effect =
-                is_over.then(|| story::describe_consequences(text, run, result.index(), scene));
             let title = titles
                 .get(side, scene.start)
                 .unwrap_or_else(|| story::scene_title(text, run, result.index(), scene, limit));
-            let parts = [title]
-                .into_iter()
-                .chain(effect)
-                .filter(|part| !part.is_empty());
-            Some(text.sentences(parts.map(|part| say!(text, FullStop, sentence = part))))
+            let effect =
+                is_over.then(|| story::describe_consequences(text, run, result.index(), scene));
+            let consequence = effect.unwrap_or_default();
+            Some(story::SceneSentence { title, consequence }.describe(text))
         }
         Caption::Event {
             events, explained, ..

@@ -2,6 +2,7 @@ mod elections;
 mod fetches;
 mod moments;
 mod reports;
+mod sentences;
 mod start;
 
 use highwater_core::kafka::ids::Offset;

@@ -4,7 +4,7 @@ use highwater_core::kafka::ids::Millis;
 use highwater_diagram::story;
 use highwater_i18n::impact::duration;
 use highwater_i18n::{Arg, say};
-use highwater_summary::scenes::{Opening, Scene};
+use highwater_summary::scenes::Scene;
 
 use super::Present;
 
@@ -42,39 +42,7 @@ impl Present<'_> {
         Some(text.sentences(parts.map(|sentence| say!(text, FullStop, sentence))))
     }
 
-    /// The current scene, from its latest step on, and without its later steps and events.
-    fn scene(self) -> Option<Scene> {
-        let mut scene = self.result.scenes.at(self.instant).clone();
-        if scene.start > self.instant {
-            return None;
-        }
-
-        let has_begun = |step: &u32| {
-            let event = self.result.run.steps[*step as usize].event;
-            event.is_some_and(|event| event < self.next_event)
-        };
-        scene.steps.retain(has_begun);
-        scene.quorum_steps.retain(has_begun);
-
-        // A scene joins similar steps, but the caption gives one time.
-        let run = &self.result.run;
-        let began = |step: &u32| run.steps[*step as usize].began;
-        let latest = scene.steps.last().and_then(began);
-        scene.steps.retain(|step| began(step) == latest);
-        if let Some(&first) = scene.steps.first()
-            && let Some(event) = run.steps[first as usize].event
-            && latest > Some(scene.start.at)
-        {
-            scene.opening = Opening::Step(first);
-            scene.start = run.after(event);
-            scene.events.start = event.0;
-        }
-
-        scene.events.end = self
-            .next_event
-            .0
-            .clamp(scene.events.start, scene.events.end);
-        scene.end = scene.end.min(self.instant);
-        Some(scene)
+    pub fn scene(self) -> Option<Scene> {
+        story::scene_so_far(&self.result.run, &self.result.scenes, self.instant)
     }
 }

@@ -7,12 +7,14 @@ use highwater_diagram::cluster::labels::stage::{self, Topic};
 use highwater_diagram::cluster::records::RowStrip;
 use highwater_diagram::cluster::{ClusterSnapshot, labels};
 use highwater_diagram::part::Parts;
+use highwater_diagram::story::describe_main_consequence;
 use highwater_i18n::Text;
 
 use super::at;
 use super::cluster_marks::broker;
 use super::one_account::incident;
 use crate::controls::Controls;
+use crate::session::present::Present;
 use crate::session::{Command, Session};
 
 const LOSS: &str = "at 3.2s pause-fetch 2 / at 10.2s kill 1";
@@ -176,4 +178,42 @@ fn buttons_that_move_to_the_menu_come_first() {
     let all = [controls.buttons.clone(), controls.menu.clone()].concat();
     controls.move_buttons_to_menu();
     assert_eq!((controls.buttons, controls.menu), (Vec::new(), all));
+}
+
+#[test]
+fn lacked_records_share_one_outline_in_narrow_columns() {
+    let snapshot = stage_at(&incident("acks=1", LOSS), 24_200);
+    let outlines = |width| {
+        let strip = RowStrip::new(&Text::english(), &snapshot, broker(2), Parts::ALL, width)
+            .map(|strip| strip.markup())
+            .unwrap();
+        let path = strip.split("<path").find(|it| it.contains("rec-lacked"));
+        path.unwrap().matches('M').count()
+    };
+    // The row has 60 columns.
+    assert_eq!([200, 590, 620].map(outlines), [1, 1, 13]);
+}
+
+#[test]
+fn the_live_sentence_tells_a_loss_only_once_it_has_happened() {
+    let text = Text::english();
+    let session = incident("acks=1", LOSS);
+    let result = session.result();
+    let consequence = |ms| {
+        let scene = Present::new(&text, result, at(ms)).scene().unwrap();
+        describe_main_consequence(&text, &result.run, result.analyzed(), &scene, at(ms))
+    };
+
+    let election = result.index().elections().next().unwrap().at.0;
+    for ms in (10_300..election).step_by(250) {
+        assert_eq!(
+            consequence(ms),
+            "Writes stop: the leader, broker 1, is down",
+            "{ms}"
+        );
+    }
+    assert_eq!(
+        consequence(election + 50),
+        "Broker 2 is elected without 13 acked records, so they are lost"
+    );
 }
