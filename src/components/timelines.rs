@@ -16,6 +16,7 @@ use highwater_diagram::part::Parts;
 use highwater_diagram::timeline::Timeline;
 use highwater_diagram::view::TimelineView;
 use highwater_i18n::say;
+use highwater_lab::link::Tab;
 use highwater_lab::session::{Command, Session, views};
 use leptos::prelude::*;
 
@@ -72,6 +73,9 @@ pub fn Timelines(
     /// Opens Story at the playhead's row even at the end of the run.
     #[prop(optional)]
     opens_at_playhead: bool,
+    /// Names the run in each row of Story that belongs to only one.
+    #[prop(optional)]
+    names_runs: bool,
 ) -> impl IntoView {
     let lab = use_lab();
     let timelines = use_timelines(Session::horizon);
@@ -85,7 +89,7 @@ pub fn Timelines(
             </Show>
             {move || match timeline_view.get() {
                 TimelineView::Story => view! {
-                    <StoryView timelines options compact folds_legend opens_at_playhead />
+                    <StoryView timelines options compact folds_legend opens_at_playhead names_runs />
                 }.into_any(),
                 TimelineView::Steps => view! { <StepsView timelines options /> }.into_any(),
                 TimelineView::Charts => view! { <ChartsView panels has_switch=true /> }.into_any(),
@@ -106,7 +110,7 @@ fn TimelineStyleSwitch() -> impl IntoView {
     );
 
     let choose =
-        Callback::new(move |timeline_view| lab.dispatch(Command::SetTimelineView(timeline_view)));
+        Callback::new(move |view| lab.dispatch(Command::OpenTab(Some(Tab::Timeline(view)))));
     view! {
         <Segmented
             label=say!(text, TimelineStyle)
