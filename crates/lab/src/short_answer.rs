@@ -160,12 +160,13 @@ fn describe_clients(text: &Text, session: &Session, result: Part) -> String {
     }
 }
 
-/// The reply to `flip`. If that is about another tile than a bad result, the result's own cause
-/// comes first, or the reply would pass for it.
+/// The reply to `flip`. If that does not mention a bad result, the result's own cause comes
+/// first, or the reply would pass for it.
 fn reply(text: &Text, session: &Session, flip: &Flip, result: Part) -> Vec<String> {
     let run = session.compared().map_or(session.result(), |b| &b.result);
     let is_bad = run.results(session.present()).severity(result) >= Severity::Warning;
-    let cause = if is_bad && flip.part() != result {
+    let mut effects = flip.gain().into_iter().chain(flip.price());
+    let cause = if is_bad && effects.all(|it| it.part() != result) {
         main_statement(text, session, run)
     } else {
         None

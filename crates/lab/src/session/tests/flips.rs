@@ -221,7 +221,7 @@ fn the_result_is_the_worst_tile_or_the_one_that_a_flip_changed() {
     expect![[r#"
         m2 lost after its ack | Writes and reads: stopped for 10.1 s | Unclean election made broker 2 the leader although it did not have m2. Broker 3 had m2, but it had left the ISR, and ELR was off.
         Nothing lost | Writes and reads: stopped for 10.1 s | With ELR on, broker 3 stayed eligible after it left the ISR, and was elected. Nothing is lost.
-        Writes: still stopped | Reads: still stopped | Writes and reads have been stopped since 30 ms: no leader can now be elected without broker 1, the last in the ISR (unclean.leader.election.enable=false); broker 3 was passed over because it had left the ISR, and ELR was off. With unclean election off, the controller waited rather than elect out-of-sync broker 2. Nothing is lost so far, but writes stay stopped.
+        Writes: still stopped | Reads: still stopped | With unclean election off, the controller waited rather than elect out-of-sync broker 2. Nothing is lost so far, but writes stay stopped.
         Writes: stopped for 10.9 s | Reads: up to 10.7 s late | Broker 3 stalled, and writes and reads waited for it to leave the ISR (replica.lag.time.max.ms = 10 s, checked every 5 s).
         m1 duplicated | Writes and reads: never stopped | The producer resent a write that was already in the log, and without enable.idempotence the leader cannot recognize a retry.
         No loss up to now | Writes and reads: running | With acks=1, the leader acknowledges a write without waiting for any follower.
