@@ -2,7 +2,7 @@
 
 use highwater_diagram::side::Side;
 use highwater_diagram::with_non_breaking_durations;
-use highwater_i18n::answer::{Part, short_cause};
+use highwater_i18n::answer::{Part, main_sentences};
 use highwater_i18n::say;
 use highwater_lab::session::Session;
 use highwater_lab::session::present::Present;
@@ -18,7 +18,7 @@ use crate::store::{Lab, use_lab};
 /// The words under the tiles, for one run.
 #[derive(Clone, PartialEq)]
 pub struct Cause {
-    pub words: String,
+    pub sentences: Vec<String>,
     /// Whether a count in the words grows with every send. Screen readers must not hear each one.
     pub is_counting: bool,
 }
@@ -42,7 +42,7 @@ pub fn use_causes() -> Memo<Vec<CauseOfRun>> {
     let text = use_run_text();
 
     let of_whole_run = move |side| Cause {
-        words: short_cause(&text.get(), lab.result(side).answer()),
+        sentences: main_sentences(&text.get(), lab.result(side).answer()),
         is_counting: false,
     };
     let of_present = move |side, now| {
@@ -51,9 +51,8 @@ pub fn use_causes() -> Memo<Vec<CauseOfRun>> {
         let present = Present::new(text, &result, now);
         let has_ended = lab.peek(Session::has_traffic_ended);
         let ending = has_ended.then(|| say!(text, NowTrafficEnded));
-        let sentences = std::iter::once(present.cause()).chain(ending);
         Cause {
-            words: text.sentences(sentences.filter(|sentence| !sentence.is_empty())),
+            sentences: present.cause().into_iter().chain(ending).collect(),
             is_counting: present.is_counting(),
         }
     };
@@ -65,7 +64,7 @@ pub fn use_causes() -> Memo<Vec<CauseOfRun>> {
         let reply = lab.with_content(|session| session.flip_reply(text));
         if !reply.is_empty() {
             let reply = Cause {
-                words: text.sentences(reply),
+                sentences: reply,
                 is_counting: present.is_some()
                     && lab.peek(Session::flip).is_some_and(|it| it.can_grow()),
             };
@@ -121,12 +120,19 @@ pub fn PresentCause() -> impl IntoView {
 
 /// Gives each sentence its own element, so that it can be folded.
 fn cause_by_sentence((mut letter, cause): CauseOfRun) -> impl IntoView {
-    let Cause { words, is_counting } = cause;
-    let sentences = highwater_i18n::answer::split_sentences(&words).map(|sentence| {
+    let text = use_text();
+    let Cause {
+        sentences,
+        is_counting,
+    } = cause;
+    let sentences = sentences.into_iter().enumerate().map(|(index, words)| {
         let letter = letter
             .take()
             .map(|letter| view! { <b class="run-letter">{letter}</b>" " });
-        let sentence = with_non_breaking_durations(sentence);
+        // A later one brings the space that the language puts before it.
+        let previous = (index > 0).then(String::new);
+        let words = text.sentences(previous.into_iter().chain([words]));
+        let sentence = with_non_breaking_durations(&words);
         view! { <span class="sentence">{letter}{sentence}</span> }
     });
     view! { <span aria-live=is_counting.then_some("off")>{sentences.collect_view()}" "</span> }

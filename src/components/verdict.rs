@@ -55,11 +55,13 @@ fn Explanation(progress: Memo<Option<Progress>>) -> impl IntoView {
     let causes = use_causes();
     let is_open = RwSignal::new(false);
 
-    let line = |(letter, cause): CauseOfRun| {
+    let text = use_text();
+    let line = move |(letter, cause): CauseOfRun| {
+        let words = text.sentences(cause.sentences);
         view! {
-            <p class="verdict-cause" hidden=cause.words.is_empty()>
+            <p class="verdict-cause" hidden=words.is_empty()>
                 {letter.map(|letter| view! { <b class="run-letter">{letter}</b>" " })}
-                {with_non_breaking_durations(&cause.words)}" "
+                {with_non_breaking_durations(&words)}" "
             </p>
         }
     };

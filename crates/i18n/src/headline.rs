@@ -15,8 +15,9 @@ mod repair;
 use highwater_summary::Answer;
 
 pub use cause::{cause_clause, describe_timeout};
-pub(crate) use finding::gist;
-pub use finding::sentence;
+pub use finding::sentences;
+pub(crate) use finding::{gist, paragraph};
+pub use loss::describe as loss_sentences;
 pub(crate) use notes::rejected_marker;
 pub use outcome::describe_simulation_limit;
 
@@ -27,16 +28,16 @@ use crate::Text;
 pub struct Headline {
     /// One or two short sentences: whether records were lost, and the worst other problem.
     pub title: String,
-    /// Causes and further findings, one sentence each, the most important first.
+    /// Causes and further findings, the most important first.
     pub details: Vec<String>,
 }
 
 /// Formats every finding of an answer as a translated title and detail sentences.
 pub fn headline(text: &Text, answer: &Answer) -> Headline {
-    let sentence = |finding| finding::sentence(text, finding);
+    let describe = |finding| paragraph(text, finding);
     Headline {
-        title: text.sentences(answer.full.title.iter().map(sentence)),
-        details: answer.full.details.iter().map(sentence).collect(),
+        title: text.sentences(answer.full.title.iter().map(describe)),
+        details: answer.full.details.iter().map(describe).collect(),
     }
 }
 

@@ -4,7 +4,7 @@
 use highwater_core::scenario::parse;
 use highwater_core::sim;
 use highwater_i18n::answer::{
-    Answer, Part, Severity, explain_cause, format_part, short_cause, split_sentences,
+    Answer, Part, Severity, explain_cause, format_part, main_sentences, short_cause,
 };
 use highwater_i18n::{Locale, Text};
 
@@ -994,7 +994,7 @@ fn the_line_under_the_tiles_has_only_the_worst_problem() {
         assert_eq!(short_cause(&Text::english(), &answer), expected);
         for text in highwater_i18n::every_language() {
             let [short, whole] = [short_cause, explain_cause].map(|it| it(&text, &answer));
-            let sentences: Vec<&str> = split_sentences(&short).collect();
+            let sentences = main_sentences(&text, &answer);
             assert!(sentences.len() <= 2 && whole != short, "{short}");
             assert!(sentences.iter().all(|it| whole.contains(it)), "{short}");
         }

@@ -169,9 +169,8 @@ fn main_sentences(text: &Text, session: &Session, run: &RunResult) -> Vec<String
     let Some(now) = session.present() else {
         return answer::main_sentences(text, run.answer());
     };
-    let cause = Present::new(text, run, now).cause();
-    let sentences = answer::split_sentences(&cause).take(answer::MAX_SHORT_SENTENCES);
-    sentences.map(|it| it.trim_end().to_owned()).collect()
+    let sentences = Present::new(text, run, now).cause().into_iter();
+    sentences.take(answer::MAX_SHORT_SENTENCES).collect()
 }
 
 fn main_statement(text: &Text, session: &Session, run: &RunResult) -> Option<String> {

@@ -1,5 +1,5 @@
 //! The statements in a run's summary (`Answer::reasons` and `Answer::full`). Each is rendered as
-//! one sentence.
+//! a list of sentences.
 
 mod failure;
 mod loss;

@@ -25,7 +25,7 @@ pub fn FullVerdict() -> impl IntoView {
     let present_cause = Memo::new(move |_| {
         let now = lab.present.get()?;
         let text = &text.get();
-        let cause = |side| Some(Present::new(text, &lab.result(side), now).cause());
+        let cause = |side| Some(text.sentences(Present::new(text, &lab.result(side), now).cause()));
         name_differing_runs(text, lab, cause).map(|it| with_non_breaking_durations(&it))
     });
     let of_present = move || view! { <p>{present_cause}</p><AnswerLater /> };

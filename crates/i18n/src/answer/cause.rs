@@ -3,14 +3,14 @@
 use highwater_summary::{Answer, Finding, OutageFinding, ServiceOutage};
 
 use crate::Text;
-use crate::headline::{cause_clause, gist, sentence};
+use crate::headline::{cause_clause, gist, paragraph, sentences};
 
 /// The room for a cause beside its result, in any language.
 pub const MAX_SHORT_SENTENCES: usize = 2;
 
 /// Explains each harm that the answer reports. Empty if there is nothing to explain.
 pub fn explain_cause(text: &Text, answer: &Answer) -> String {
-    text.sentences(answer.reasons.iter().map(|found| sentence(text, found)))
+    text.sentences(answer.reasons.iter().map(|found| paragraph(text, found)))
 }
 
 /// The part of [`explain_cause`] that a page or a picture shows under the tiles: the worst problem's
@@ -32,32 +32,24 @@ fn explains(finding: &Finding) -> bool {
 
 /// The sentences of [`short_cause`], in the order of [`explain_cause`].
 pub fn main_sentences(text: &Text, answer: &Answer) -> Vec<String> {
-    let mut sentences = Vec::new();
+    let mut main = Vec::new();
     for &index in &answer.main_reasons {
         let finding = &answer.reasons[index];
         if finding.is_lack_of_controller() {
-            sentences.truncate(MAX_SHORT_SENTENCES - 1);
+            main.truncate(MAX_SHORT_SENTENCES - 1);
         }
-        let words = sentence(text, finding);
-        sentences.extend(split_sentences(&words).map(|it| (index, it.trim_end().to_owned())));
+        main.extend(sentences(text, finding).into_iter().map(|it| (index, it)));
     }
 
-    let mut findings = sentences.iter().map(|(index, _)| &answer.reasons[*index]);
+    let mut findings = main.iter().map(|(index, _)| &answer.reasons[*index]);
     let Some(first) = findings.position(explains) else {
         return Vec::new();
     };
-    sentences.drain(first.min(MAX_SHORT_SENTENCES - 1)..first);
+    main.drain(first.min(MAX_SHORT_SENTENCES - 1)..first);
 
-    sentences.truncate(MAX_SHORT_SENTENCES);
-    sentences.sort_by_cached_key(|(index, _)| *index);
-    sentences.into_iter().map(|(_, words)| words).collect()
-}
-
-/// Splits a cause in any language. Each sentence keeps the space after it.
-pub fn split_sentences(words: &str) -> impl Iterator<Item = &str> {
-    words
-        .split_inclusive(". ")
-        .flat_map(|part| part.split_inclusive('。'))
+    main.truncate(MAX_SHORT_SENTENCES);
+    main.sort_by_cached_key(|(index, _)| *index);
+    main.into_iter().map(|(_, words)| words).collect()
 }
 
 /// Describes an outage's main cause with [`cause_clause`]. `None` if the outage has no recorded

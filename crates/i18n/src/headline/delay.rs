@@ -26,24 +26,28 @@ pub fn delayed(
     faults: &[NamedFault],
     traffic: Option<Traffic>,
     found: &WaitCause,
-) -> String {
-    let effect = wait_clause(text, faults, traffic, found);
-    if needs_own_sentence(text, faults) {
-        let effect = say!(text, CauseWhole, cause = effect);
-        return text.sentences([fault::sentence(text, faults), effect]);
+) -> Vec<String> {
+    if fault::fit_one_clause(text.locale(), faults) {
+        return vec![in_one_sentence(text, faults, traffic, found)];
     }
-
-    let mut clauses = fault::clauses(text, faults).into_iter().chain([effect]);
-    say!(
-        text,
-        CauseWhole,
-        cause = text.join(Key::InjectedAnd, &mut clauses)
-    )
+    let cause = wait_clause(text, faults, traffic, found);
+    vec![fault::sentence(text, faults), say!(text, CauseWhole, cause)]
 }
 
-/// Whether `faults` are too many to share a sentence with their effect.
-pub fn needs_own_sentence(text: &Text, faults: &[NamedFault]) -> bool {
-    fault::clauses(text, faults).len() > 1
+/// Like [`delayed`], but leaves `faults` out if they need a sentence of their own.
+pub fn in_one_sentence(
+    text: &Text,
+    mut faults: &[NamedFault],
+    traffic: Option<Traffic>,
+    found: &WaitCause,
+) -> String {
+    if !fault::fit_one_clause(text.locale(), faults) {
+        faults = &[];
+    }
+    let effect = wait_clause(text, faults, traffic, found);
+    let mut clauses = fault::clauses(text, faults).into_iter().chain([effect]);
+    let cause = text.join(Key::InjectedAnd, &mut clauses);
+    say!(text, CauseWhole, cause)
 }
 
 /// Says what `clients` waited for after `faults`. Without clients, the partition waited.

@@ -7,15 +7,16 @@ use crate::arg::list;
 use crate::impact::duration;
 use crate::{Key, Locale, Text, say};
 
-/// One clause for each run of like faults. Only English pairs a list of brokers with a list of
-/// times: Korean and Chinese put the times first, so that a reader cannot tell which is whose.
-pub fn clauses(text: &Text, faults: &[NamedFault]) -> Vec<String> {
+/// The runs of like faults, each of which takes one clause. Only English pairs a list of brokers
+/// with a list of times: Korean and Chinese put the times first, so that a reader cannot tell which
+/// is whose.
+fn groups(locale: Locale, faults: &[NamedFault]) -> Vec<Vec<NamedFault>> {
     let is_alike = |known: &NamedFault, next: &NamedFault| {
         let (Fault::Broker(a, kind), Fault::Broker(b, other)) = (known.fault, next.fault) else {
             return false;
         };
         let is_simultaneous = known.at.map(duration) == next.at.map(duration);
-        a != b && kind == other && (is_simultaneous || text.locale() == Locale::En)
+        a != b && kind == other && (is_simultaneous || locale == Locale::En)
     };
 
     let mut groups: Vec<Vec<NamedFault>> = Vec::new();
@@ -26,9 +27,15 @@ pub fn clauses(text: &Text, faults: &[NamedFault]) -> Vec<String> {
         }
     }
     groups
-        .iter()
-        .map(|group| timed_clause(text, group))
-        .collect()
+}
+
+pub fn fit_one_clause(locale: Locale, faults: &[NamedFault]) -> bool {
+    groups(locale, faults).len() <= 1
+}
+
+pub fn clauses(text: &Text, faults: &[NamedFault]) -> Vec<String> {
+    let groups = groups(text.locale(), faults);
+    groups.iter().map(|it| timed_clause(text, it)).collect()
 }
 
 pub fn sentence(text: &Text, faults: &[NamedFault]) -> String {

@@ -9,9 +9,9 @@ use crate::warnings::describe_start_gap;
 use crate::{Key, Text, say};
 
 /// Names the early ack, the failed append, the damage or the election behind a loss.
-pub fn describe(text: &Text, finding: &LossFinding) -> String {
+pub fn describe(text: &Text, finding: &LossFinding) -> Vec<String> {
     let names = Arg::RecordList;
-    match finding {
+    let only = match finding {
         LossFinding::MissingOnLastLeader { broker, records } => {
             say!(text, MissingOnLastLeader, broker, records = names(records))
         }
@@ -47,7 +47,11 @@ pub fn describe(text: &Text, finding: &LossFinding) -> String {
             let why = hold.iter().map(|hold| hold_clause(text, hold, n));
             let uncommitted = why.map(|why| say!(text, LossNeverCommitted, n, why));
             let takeover = successor.map(|broker| say!(text, LossTookOver, broker, n));
-            text.sentences(std::iter::once(ack).chain(uncommitted).chain(takeover))
+            return [ack]
+                .into_iter()
+                .chain(uncommitted)
+                .chain(takeover)
+                .collect();
         }
         LossFinding::UnconfirmedNotAppended { records, at } => say!(
             text,
@@ -105,7 +109,7 @@ pub fn describe(text: &Text, finding: &LossFinding) -> String {
                 None => say!(text, LossNotYetCommitted, records = names(records)),
             };
             let acks = is_unconfirmed.then(|| say!(text, LossAcksZero));
-            text.sentences([loss].into_iter().chain(acks))
+            return [loss].into_iter().chain(acks).collect();
         }
         LossFinding::PassedOver { records, exclusion } => say!(
             text,
@@ -145,7 +149,8 @@ pub fn describe(text: &Text, finding: &LossFinding) -> String {
             is_unclean_off: true,
         } => say!(text, EffectLastKnownUnclean, broker),
         LossFinding::ElectedLastKnownLeader { broker, .. } => say!(text, EffectLastKnown, broker),
-    }
+    };
+    vec![only]
 }
 
 /// Says what kept `n` records from being committed.

@@ -8,8 +8,8 @@ use crate::impact::duration;
 use crate::{Text, say};
 
 /// Describes a reassignment, a transaction, the controller, a handover or the acks.
-pub fn describe(text: &Text, finding: &NoteFinding) -> String {
-    match finding {
+pub fn describe(text: &Text, finding: &NoteFinding) -> Vec<String> {
+    let only = match finding {
         NoteFinding::AckedByAll => say!(text, AckedByAll),
         NoteFinding::AckedWithFewer {
             record,
@@ -28,12 +28,10 @@ pub fn describe(text: &Text, finding: &NoteFinding) -> String {
         }
         NoteFinding::ControllerDown { quorum: true } => say!(text, StandingQuorum),
         NoteFinding::ControllerDown { .. } => say!(text, StandingController),
-        NoteFinding::MarkerRejected(marker) if marker.is_pending => say!(
-            text,
-            Sentences,
-            a = rejected_marker(text, marker),
-            b = say!(text, MarkerPending, n = marker.transaction)
-        ),
+        NoteFinding::MarkerRejected(marker) if marker.is_pending => {
+            let pending = say!(text, MarkerPending, n = marker.transaction);
+            return vec![rejected_marker(text, marker), pending];
+        }
         NoteFinding::MarkerRejected(marker) => rejected_marker(text, marker),
         &NoteFinding::TransactionOpen {
             number,
@@ -77,7 +75,8 @@ pub fn describe(text: &Text, finding: &NoteFinding) -> String {
         ),
         NoteFinding::ForcedOrder => say!(text, NoteManualSteps),
         NoteFinding::SendHint => say!(text, NothingWhy),
-    }
+    };
+    vec![only]
 }
 
 pub(crate) fn rejected_marker(text: &Text, rejected: &RejectedMarker) -> String {

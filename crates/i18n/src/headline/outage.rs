@@ -12,8 +12,8 @@ use crate::prevention::traffic_name;
 use crate::{Key, Text, say};
 
 /// Says how long a client waited, what for, or what will end the wait.
-pub fn describe(text: &Text, finding: &OutageFinding) -> String {
-    match finding {
+pub fn describe(text: &Text, finding: &OutageFinding) -> Vec<String> {
+    let only = match finding {
         &OutageFinding::Outage {
             part,
             period,
@@ -81,7 +81,7 @@ pub fn describe(text: &Text, finding: &OutageFinding) -> String {
             faults,
             traffic,
             cause,
-        } => delay::delayed(text, faults, *traffic, cause),
+        } => return delay::delayed(text, faults, *traffic, cause),
         OutageFinding::Faults(faults) => fault::sentence(text, faults),
         OutageFinding::StillBlocked {
             writes,
@@ -133,7 +133,8 @@ pub fn describe(text: &Text, finding: &OutageFinding) -> String {
             at = duration(*at),
             timeout = cause::describe_timeout(text, timeout)
         ),
-    }
+    };
+    vec![only]
 }
 
 fn outage_sentence(

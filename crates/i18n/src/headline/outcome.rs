@@ -9,10 +9,10 @@ use crate::arg::{Arg, list};
 use crate::{Text, say};
 
 /// Says which records survived or were lost.
-pub fn describe(text: &Text, finding: &OutcomeFinding) -> String {
+pub fn describe(text: &Text, finding: &OutcomeFinding) -> Vec<String> {
     let names = Arg::RecordList;
-    match finding {
-        OutcomeFinding::Data(found) => describe_data_outcome(text, found),
+    let only = match finding {
+        OutcomeFinding::Data(found) => return describe_data_outcome(text, found),
         OutcomeFinding::Survived(1) => say!(text, SafeOne),
         OutcomeFinding::Survived(2) => say!(text, SafeBoth),
         OutcomeFinding::Survived(n) => say!(text, Safe, n),
@@ -40,12 +40,13 @@ pub fn describe(text: &Text, finding: &OutcomeFinding) -> String {
             say!(text, LostInitial, n, offsets)
         }
         OutcomeFinding::HitLimit(end) => describe_simulation_limit(text, *end),
-    }
+    };
+    vec![only]
 }
 
-fn describe_data_outcome(text: &Text, data: &Data) -> String {
+fn describe_data_outcome(text: &Text, data: &Data) -> Vec<String> {
     let names = Arg::RecordList;
-    match data {
+    let only = match data {
         Data::Lost { records, .. } => say!(text, Lost, n = records.len(), records = names(records)),
         Data::MarkerLost { transaction, .. } => say!(text, VerdictMarkerLost, n = transaction),
         Data::LogsDiffer(difference) => say!(
@@ -68,19 +69,20 @@ fn describe_data_outcome(text: &Text, data: &Data) -> String {
             records = names(records)
         ),
         Data::Skipped(records) => say!(text, VerdictSkipped, records = names(records)),
-        Data::Unknown(records, found) => text.sentences([
-            say!(text, Unknown, records = names(records)),
-            match *found {
+        Data::Unknown(records, found) => {
+            let fate = match *found {
                 0 => say!(text, UnknownNotInLog, n = records.len()),
                 all if all == records.len() => say!(text, UnknownInLog, n = all),
                 _ => say!(text, UnknownMixed),
-            },
-        ]),
+            };
+            return vec![say!(text, Unknown, records = names(records)), fate];
+        }
         Data::NothingLostYet => say!(text, NothingLostYet),
         Data::Unconfirmed => say!(text, NoPromise),
         Data::NothingLost => say!(text, NothingLost),
         Data::NothingSent => say!(text, Nothing),
-    }
+    };
+    vec![only]
 }
 
 /// Describes a run that the simulator stopped early because it reached a simulation limit.

@@ -123,7 +123,7 @@ impl<'a> Reader<'a> {
         let present = Present::new(&text, self.session.result(), self.session.playhead());
         let tiles = Part::ALL.map(|part| present.tile(part));
         let tiles = tiles.map(|it| format!("{}: {} ({})\n", it.name, it.value, it.note));
-        tiles.concat() + &present.cause()
+        tiles.concat() + &text.sentences(present.cause())
     }
 
     fn holds(&self, condition: &str) -> bool {

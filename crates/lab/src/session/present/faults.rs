@@ -70,7 +70,7 @@ impl Present<'_> {
                     say!(text, StateShutDown)
                 }
                 Some(BrokerFault::Paused) => say!(text, StateStalled),
-                _ => wording.state(broker, 1),
+                _ => wording.state(broker),
             };
             let logs = log(faults.leader).zip(log(broker));
             match logs.map_or(0, |(leader, own)| count_missed(leader, own)) {

@@ -2,9 +2,8 @@
 
 use highwater_core::kafka::ids::EventId;
 use highwater_core::kafka::settings::Acks;
-use highwater_i18n::headline::sentence;
-use highwater_i18n::say;
-use highwater_summary::{ElectionKind, Finding, LONG_WAIT, Service, ServiceState};
+use highwater_i18n::{headline, say};
+use highwater_summary::{ElectionKind, LONG_WAIT, Service, ServiceState};
 
 use super::words::Wording;
 use super::{Present, PresentCause};
@@ -19,7 +18,7 @@ impl Present<'_> {
     ///
     /// The line has no countdown, because screen readers hear every change. Only its
     /// [harmless faults](Present::harmless_faults) have counts that grow.
-    pub fn cause(self) -> String {
+    pub fn cause(self) -> Vec<String> {
         let text = self.text;
         let now = self.instant.at;
         let wording = Wording {
@@ -39,13 +38,13 @@ impl Present<'_> {
                 sentences.extend(self.describe_faults(&faults, wording));
             } else {
                 let causes = self.history.causes_of_last_outage(now);
-                sentences.extend(causes.iter().map(|cause| sentence(text, cause)));
+                sentences.extend(causes.iter().flat_map(|it| headline::sentences(text, it)));
             }
             if sentences.is_empty() {
                 sentences.push(self.describe_acks());
             }
         }
-        text.sentences(sentences)
+        sentences
     }
 
     /// Whether a count in the [cause](Present::cause) grows with every send.
@@ -76,7 +75,7 @@ impl Present<'_> {
         let shown = count.saturating_sub(usize::from(ongoing.is_some()));
         let recent = &complete[complete.len().saturating_sub(shown)..];
         let findings = recent.iter().flat_map(|loss| &loss.findings);
-        let sentences = findings.map(|it| sentence(self.text, &Finding::Loss(it.clone())));
+        let sentences = findings.flat_map(|it| headline::loss_sentences(self.text, it));
         sentences.chain(ongoing).collect()
     }
 

@@ -4,8 +4,9 @@ use highwater_core::kafka::ids::{BrokerId, BrokerSet};
 use highwater_core::kafka::settings::{Acks, Settings};
 use highwater_i18n::arg::{broker_list, either};
 use highwater_i18n::headline::cause_clause;
+use highwater_i18n::keys::slot;
 use highwater_i18n::prevention::traffic_name;
-use highwater_i18n::{Text, kafka_names, say};
+use highwater_i18n::{Arg, Key, Text, kafka_names, say};
 use highwater_summary::prevention::Traffic;
 use highwater_summary::{
     BrokerFault, ClusterStatus, ReplicaRole, Timeout, WaitReason, in_sync_without,
@@ -34,8 +35,12 @@ impl Wording<'_> {
             return std::iter::once(both).chain(endings).collect();
         }
 
-        let sentences = |cause| std::iter::once(self.reason(cause)).chain(self.ending(cause));
-        causes.iter().flat_map(sentences).collect()
+        let mut sentences = Vec::new();
+        for cause in causes {
+            sentences.push(self.reason(cause));
+            sentences.extend(self.ending(cause));
+        }
+        sentences
     }
 
     /// The leader, and the other broker that a client waits for instead.
@@ -52,27 +57,12 @@ impl Wording<'_> {
 
         match cause.reason {
             WaitReason::LeaderAway { broker, .. } | WaitReason::LeaderCutOff(broker) => {
-                let state = self.state(broker, 1);
+                let state = self.state(broker);
                 say!(text, NowLeaderAway, traffic, broker, state)
             }
             WaitReason::ClientsCutOff(broker) => say!(text, NowClientsCutOff, traffic, broker),
             WaitReason::NoController { .. } => say!(text, NowNoController, traffic),
-            WaitReason::NoCandidate {
-                ref out_of_sync,
-                is_due_to_setting,
-                ..
-            } => {
-                let others = broker_list(out_of_sync);
-                let passed_over = (!others.is_empty()).then(|| {
-                    if is_due_to_setting {
-                        say!(text, NowUncleanOff, others)
-                    } else {
-                        say!(text, NowMayLack, others)
-                    }
-                });
-                let opening = self.awaited_leader(cause);
-                text.sentences(std::iter::once(opening).chain(passed_over))
-            }
+            WaitReason::NoCandidate { .. } => self.awaited_leader(cause),
             WaitReason::NoReplicaUp => say!(text, NowNoReplicaUp, traffic),
             WaitReason::SmallIsr { ref missing, min } if let Some(broker) = leader => {
                 let n = in_sync_without(&self.status.partition, missing);
@@ -153,9 +143,24 @@ impl Wording<'_> {
         }
     }
 
-    /// `None` if nothing is known to end the cause, or the sentence of its reason has said it.
+    /// What will end the cause. The reason for a lack of leader says that itself, so this then says
+    /// why the running replicas do not end it.
     fn ending(self, cause: &PresentCause) -> Option<String> {
         let text = self.text;
+        if let WaitReason::NoCandidate {
+            ref out_of_sync,
+            is_due_to_setting,
+            ..
+        } = cause.reason
+        {
+            let others = broker_list(out_of_sync);
+            return match (others.is_empty(), is_due_to_setting) {
+                (true, _) => None,
+                (false, true) => Some(say!(text, NowUncleanOff, others)),
+                (false, false) => Some(say!(text, NowMayLack, others)),
+            };
+        }
+
         let client = self.client(&cause.reason);
         let name = |timeout: &Timeout| kafka_names::name(text, timeout.setting);
 
@@ -194,7 +199,6 @@ impl Wording<'_> {
             (Ending::LagLimit(timeout) | Ending::Timer(timeout), _) => {
                 say!(text, EndsTimeout, client, setting = name(timeout))
             }
-            (Ending::Return { .. }, WaitReason::NoCandidate { .. }) => return None,
             (Ending::Return { brokers, needed }, _) => self.repair(brokers, *needed),
         })
     }
@@ -237,21 +241,17 @@ impl Wording<'_> {
 
     fn held_hw(self, traffic: Traffic, followers: &BrokerSet) -> String {
         let Wording { text, status, .. } = self;
-        let mut states: Vec<String> = followers
-            .iter()
-            .map(|id| self.state(id, followers.len()))
-            .collect();
+        let mut states: Vec<Key> = followers.iter().map(|id| self.state_key(id)).collect();
         states.dedup();
 
         let brokers = broker_list(followers);
         let leader_fault = status.partition.leader.and_then(|id| status.fault_of(id));
-        let state = match &states[..] {
-            _ if leader_fault == Some(BrokerFault::CutFromFollowers) => {
-                say!(text, StateLeaderCutOff)
-            }
-            [same] => same.clone(),
-            _ => say!(text, StateBehind, n = followers.len()),
+        let key = match states[..] {
+            _ if leader_fault == Some(BrokerFault::CutFromFollowers) => Key::StateLeaderCutOff,
+            [same] => same,
+            _ => Key::StateBehind,
         };
+        let state = text.fill(key, &[(slot::n, Arg::from(&followers.len()))]);
         match traffic {
             Traffic::Reads if self.settings.acks != Acks::All => {
                 say!(text, NowReadsWaitForFollowers, brokers, state)
@@ -267,7 +267,7 @@ impl Wording<'_> {
     fn former_leader_state(self, broker: BrokerId) -> String {
         let Wording { text, status, .. } = self;
         if status.down.contains(broker) || status.is_unresponsive(broker) {
-            self.state(broker, 1)
+            self.state(broker)
         } else if status.role_of(broker) == ReplicaRole::StaleLeader {
             say!(text, StateReplaced)
         } else {
@@ -275,28 +275,24 @@ impl Wording<'_> {
         }
     }
 
-    /// What is wrong with a broker, such as "is down". The verb agrees with `n` such brokers.
-    pub fn state(self, broker: BrokerId, n: usize) -> String {
-        let Wording { text, status, .. } = self;
-        match (status.fault_of(broker), status.role_of(broker)) {
-            (Some(BrokerFault::Down), _) => say!(text, StateDown, n),
-            (Some(BrokerFault::Frozen), _) => say!(text, StateFrozen, n),
-            (Some(BrokerFault::Blackholed), _) => say!(text, StateSilent, n),
-            (_, ReplicaRole::Starting) => say!(text, StateStarting, n),
-            (
-                Some(
-                    BrokerFault::Isolated
-                    | BrokerFault::CutFromFollowers
-                    | BrokerFault::CutFrom(_)
-                    | BrokerFault::HeldLink(_),
-                ),
-                _,
-            ) => say!(text, StateCutOff, n),
-            (Some(BrokerFault::Paused), _) => say!(text, StatePaused, n),
-            (Some(BrokerFault::SlowLink(_) | BrokerFault::SlowFetch), _) => {
-                say!(text, StateSlow, n)
-            }
-            (None, _) => say!(text, StateBehind, n),
+    /// What is wrong with a broker, such as "is down".
+    pub fn state(self, broker: BrokerId) -> String {
+        let one = [(slot::n, Arg::from(&1_usize))];
+        self.text.fill(self.state_key(broker), &one)
+    }
+
+    /// The message of [`Wording::state`]. Its verb agrees with `n` brokers.
+    fn state_key(self, broker: BrokerId) -> Key {
+        use BrokerFault::*;
+        match self.status.fault_of(broker) {
+            Some(Down) => Key::StateDown,
+            Some(Frozen) => Key::StateFrozen,
+            Some(Blackholed) => Key::StateSilent,
+            _ if self.status.role_of(broker) == ReplicaRole::Starting => Key::StateStarting,
+            Some(Isolated | CutFromFollowers | CutFrom(_) | HeldLink(_)) => Key::StateCutOff,
+            Some(Paused) => Key::StatePaused,
+            Some(SlowLink(_) | SlowFetch) => Key::StateSlow,
+            None => Key::StateBehind,
         }
     }
 

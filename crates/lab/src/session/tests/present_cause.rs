@@ -138,7 +138,7 @@ const LINES: &[(&str, &str, u64, &str)] = &[
         "acks=1",
         "at 5.2s isolate 1",
         22_000,
-        "Broker 1 does not know that it was replaced, and still acknowledges writes alone (acks=1). They are lost. \
+        "Broker 1 does not know that it was replaced, and the writes that it still acknowledges alone (acks=1) are lost. \
          Broker 2 leads now, but the consumer still waits for broker 1, which still acts as the leader. \
          The consumer moves at its next metadata refresh (metadata.max.age.ms).",
     ),
@@ -156,7 +156,7 @@ fn the_line_gives_the_present_cause_and_what_ends_it() {
     let text = Text::english();
     for &(settings, steps, ms, expected) in LINES {
         let session = incident(settings, steps);
-        let line = Present::new(&text, session.result(), at(ms)).cause();
+        let line = text.sentences(Present::new(&text, session.result(), at(ms)).cause());
         assert_eq!(line, expected, "{settings} / {steps} at {ms} ms");
     }
 }
@@ -190,7 +190,7 @@ fn the_line_explains_the_latest_election_until_another_outage() {
         ),
     ] {
         let session = incident(settings, steps);
-        let line = Present::new(&text, session.result(), at(ms)).cause();
+        let line = text.sentences(Present::new(&text, session.result(), at(ms)).cause());
         assert!(line.starts_with(beginning), "{steps}: {line}");
     }
 }
@@ -250,7 +250,7 @@ fn every_language_names_the_same_brokers_and_settings() {
     for &(settings, steps, ms, english) in test_sample::of(LINES) {
         let session = incident(settings, steps);
         for text in every_language() {
-            let line = Present::new(&text, session.result(), at(ms)).cause();
+            let line = text.sentences(Present::new(&text, session.result(), at(ms)).cause());
             assert_eq!(facts(&line), facts(english), "{line}");
         }
     }
@@ -261,7 +261,9 @@ fn the_line_changes_only_with_the_cause() {
     let text = Text::english();
     for (settings, steps) in [("", PAUSED), ("acks=1", "at 5.2s isolate 1")] {
         let session = incident(settings, steps);
-        let line = |tick: u64| Present::new(&text, session.result(), at(tick * 100)).cause();
+        let line = |tick: u64| {
+            text.sentences(Present::new(&text, session.result(), at(tick * 100)).cause())
+        };
         assert!((160..400).all(|tick| line(tick) == line(160)), "{steps}");
     }
 }

@@ -25,9 +25,10 @@ pub(super) fn check_harmless_faults(result: &RunResult, now: Millis) -> Result<b
         return Ok(false);
     };
 
-    let line = present.cause();
+    let sentences = present.cause();
+    let line = text.sentences(sentences.clone());
     let refuted = |why: String| format!("is refuted, because {why}: {line}");
-    check_cluster(result, &faults, &line, now).map_err(refuted)?;
+    check_cluster(result, &faults, &sentences, now).map_err(refuted)?;
     if faults.writes_go_on_with.is_some() {
         check_next_send(result, now).map_err(refuted)?;
     }
@@ -37,12 +38,13 @@ pub(super) fn check_harmless_faults(result: &RunResult, now: Millis) -> Result<b
 fn check_cluster(
     result: &RunResult,
     faults: &HarmlessFaults,
-    line: &str,
+    sentences: &[String],
     now: Millis,
 ) -> Result<(), String> {
     let state = result.run.at(Instant::end_of(now));
     let cluster = state.cluster();
     let isr = &cluster.controller.partition.isr;
+    let line = sentences.join(" ");
     if line.contains("The controller is down") == cluster.controller.running {
         return Err("of the controller's state".to_owned());
     }
@@ -54,8 +56,7 @@ fn check_cluster(
     for id in faults.followers.iter() {
         let follower = cluster.broker(id).ok_or("a broker is unknown")?;
         let opening = format!("Broker {id} ");
-        let mut sentences = line.split_inclusive(". ");
-        let sentence = sentences.find(|it| it.starts_with(&opening));
+        let sentence = sentences.iter().find(|it| it.starts_with(&opening));
         let sentence = sentence.ok_or_else(|| format!("it omits broker {id}"))?;
 
         if isr.contains(id) || sentence.contains(" down") == follower.is_up() {
