@@ -14,7 +14,7 @@ mod repair;
 
 use highwater_summary::Answer;
 
-pub use cause::{cause_clause, describe_timeout};
+pub use cause::{cause_clause, describe_timeout, present_clause};
 pub use finding::sentences;
 pub(crate) use finding::{gist, paragraph};
 pub use loss::describe as loss_sentences;

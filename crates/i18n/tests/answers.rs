@@ -682,11 +682,15 @@ fn reads_says_that_min_isr_holds_the_hw_although_no_record_waits() {
 
 #[test]
 fn an_ignored_unclean_setting_is_not_quoted_as_off() {
-    assert_answer("setting-misquoted", "", "broker 1, the last in the ISR.");
+    assert_answer(
+        "setting-misquoted",
+        "",
+        "broker 1, which was in sync last (ISR).",
+    );
     assert_answer(
         "set version=3.9 / then stop 2,3 / then kill 1 / then await-fenced 1 / then start 2",
         "",
-        "broker 1, the last in the ISR (unclean.leader.election.enable=false).",
+        "broker 1, which was in sync last (ISR), as unclean.leader.election.enable=false rules out",
     );
 }
 

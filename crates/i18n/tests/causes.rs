@@ -47,7 +47,7 @@ fn cut_links_are_not_the_leaders_fault() {
          message.timeout.ms=30000 / repeat 5 after 1s produce / after 500ms cut producer 1 / after 0 cut consumer 1 / \
          repeat 40 after 1s produce",
         "Broker 1 was cut off from the producer, and broker 1 was cut off from the consumer. \
-         Writes and reads have been stopped since 5.5 s: the clients' network links to leader 1 \
+         Writes and reads have been stopped since 5.5 s. The clients' network links to leader 1 \
          were down, which triggers no election. m6–m45 failed (TimeoutException; \
          delivery.timeout.ms = 30 s).",
     );
@@ -85,11 +85,11 @@ fn a_change_of_min_isr_clears_the_elr() {
     assert_cause(
         "then stop 3 / then stop 2 / then config min.insync.replicas=3 / then kill 1 / then await-fenced 1 / then \
          start 2",
-        "Brokers 3 and 2 shut down at 0 ms and 802 ms, and broker 1 crashed at 2.4 s. Writes \
-         have been stopped since 804 ms, and reads since 2.4 s: no leader can now be elected \
-         without broker 1 from the ELR (unclean.leader.election.enable=false); broker 2 was \
-         passed over because a change of min.insync.replicas had cleared the ELR. Writes need \
-         brokers 1 and 3 to recover (min.insync.replicas=3).",
+        "Brokers 3 and 2 shut down at 0 ms and 802 ms, and broker 1 crashed at 2.4 s. Writes have \
+         been stopped since 804 ms, and reads since 2.4 s. Nobody leads: the controller waits for \
+         broker 1, which was in sync (ELR), as unclean.leader.election.enable=false rules out the \
+         others; broker 2 was passed over because a change of min.insync.replicas had cleared the \
+         ELR. To write again, bring back brokers 1 and 3 (min.insync.replicas=3).",
     );
 }
 
@@ -98,9 +98,10 @@ fn an_old_release_has_no_elr() {
     assert_cause(
         "set version=3.9 / then stop 3 / then stop 2 / then kill 1 / then await-fenced 1 / then start 2",
         "Brokers 3 and 2 shut down at 0 ms and 802 ms, and broker 1 crashed at 1.6 s. Writes and \
-         reads have been stopped since 1.6 s: no leader can now be elected without broker 1, the \
-         last in the ISR (unclean.leader.election.enable=false); broker 2 was passed over \
-         because it had left the ISR, and this release has no ELR.",
+         reads have been stopped since 1.6 s. Nobody leads: the controller waits for broker 1, \
+         which was in sync last (ISR), as unclean.leader.election.enable=false rules out the \
+         others; broker 2 was passed over because it had left the ISR, and this release has no \
+         ELR.",
     );
 }
 
@@ -110,8 +111,9 @@ fn elr_is_not_blamed_where_it_would_not_have_helped() {
         "set elr=off / then stop 3 / then kill 2 / then await-fenced 2 / then kill 1 / then await-fenced 1 / then \
          start 2",
         "Broker 3 shut down at 0 ms, and brokers 2 and 1 crashed at 802 ms and 10.9 s. Writes \
-         have been stopped since 802 ms, and reads since 10.9 s: no leader can now be elected \
-         without broker 1, the last in the ISR (unclean.leader.election.enable=false).",
+         have been stopped since 802 ms, and reads since 10.9 s. Nobody leads: the controller \
+         waits for broker 1, which was in sync last (ISR), as \
+         unclean.leader.election.enable=false rules out the others.",
     );
 }
 
@@ -139,9 +141,9 @@ fn a_dead_follower_delays_only_the_consumer_with_acks_1() {
 fn a_new_disk_is_not_blamed_for_the_time_before_its_broker_returned() {
     assert_cause(
         "set unclean=true / then produce / then stop 3 / then stop 2 / then wipe 1 / then await-fenced 1 / then start 1 / then start 2",
-        "Brokers 3 and 2 shut down at 1.3 s and 2.1 s, and broker 1 lost its disk at 2.9 s. The \
-         controller had no available replica to elect. ELR let broker 2 take over with every \
-         committed record.",
+        "Brokers 3 and 2 shut down at 1.3 s and 2.1 s, and broker 1 lost its disk at 2.9 s. \
+         Nobody led while the controller had no available replica to elect. ELR let broker 2 take \
+         over with every committed record.",
     );
 }
 
@@ -180,8 +182,8 @@ fn a_leader_that_had_the_records_until_its_disk_was_wiped_did_not_lack_them() {
          crashed at 0 ms, messages between broker 4 and the controller got stuck at 0 ms, and \
          broker 3 lost power at 1.7 s. Broker 2 was elected as the last known leader, which Kafka \
          counts as unclean even with unclean election off. Broker 2 lost its disk at 19.1 s. \
-         Writes and reads have been stopped since 19.1 s: no leader can now be elected without \
-         broker 2 from the ELR.",
+         Writes and reads have been stopped since 19.1 s. Nobody leads: the controller waits for \
+         broker 2, which was in sync (ELR).",
     );
 }
 
@@ -241,9 +243,9 @@ fn the_unclean_timer_counts_only_since_unclean_election_is_on() {
     assert_cause(
         "set defaults=kafka rf=2 / at 0 stop 2 / at 5s kill 1 / at 20s start 2 / at 280s config \
          unclean.leader.election.enable=true / at 305s produce",
-        "Broker 2 shut down at 0 ms. Broker 1 crashed at 5 s, and no leader could be elected \
-         without broker 1 from the ELR (unclean.leader.election.enable=false). Unclean election \
-         let broker 2 take over from outside the ISR.",
+        "Broker 2 shut down at 0 ms. Broker 1 crashed at 5 s, and nobody led while the controller \
+         waited for broker 1, which was in sync (ELR), as unclean.leader.election.enable=false \
+         rules out the others. Unclean election let broker 2 take over from outside the ISR.",
     );
 }
 
@@ -253,9 +255,10 @@ fn a_wait_is_split_where_unclean_election_is_switched_off_again() {
         "set defaults=kafka rf=2 elr=off / at 0 stop 2 / at 5s kill 1 / at 20s start 2 / at 30s \
          config unclean.leader.election.enable=true / at 200s config \
          unclean.leader.election.enable=false / at 220s start 1",
-        "Broker 2 shut down at 0 ms. Broker 1 crashed at 5 s, and no leader could be elected \
-         without broker 1, the last in the ISR (unclean.leader.election.enable=false). The \
-         unclean election waited for the controller's periodic check.",
+        "Broker 2 shut down at 0 ms. Broker 1 crashed at 5 s, and nobody led while the controller \
+         waited for broker 1, which was in sync last (ISR), as \
+         unclean.leader.election.enable=false rules out the others. The unclean election waited \
+         for the controller's periodic check.",
     );
 }
 
@@ -296,9 +299,9 @@ fn a_restarted_leader_that_has_registered_is_not_down() {
     assert_cause(
         "set version=2.6 replicas=1 min.isr=1 / at 1s kill 1 / at 20s slow controller 1 3s / at 21s \
          start 1 no-wait / at 30s check",
-        "Broker 1 crashed at 1 s, and no leader could be elected without broker 1, which has the \
-         only replica. The link between broker 1 and the controller slowed down at 20 s, and \
-         broker 1 had not learned that it was elected.",
+        "Broker 1 crashed at 1 s, and nobody led while the controller waited for broker 1, which \
+         has the only replica. The link between broker 1 and the controller slowed down at 20 s, \
+         and broker 1 had not learned that it was elected.",
     );
 }
 
@@ -332,9 +335,9 @@ fn elr_is_not_blamed_where_it_would_have_lost_records() {
     assert_cause(
         &format!("set elr=off acks=1 / {LEADER_RETURNS_LAST}"),
         "Brokers 2 and 3 shut down at 2.5 s and 5.5 s, and reads had too few healthy replicas for \
-         min.insync.replicas=3. Broker 1 crashed at 8.5 s, and writes and reads were held up: no \
-         leader could be elected without broker 1, the last in the ISR \
-         (unclean.leader.election.enable=false).",
+         min.insync.replicas=3. Broker 1 crashed at 8.5 s, and writes and reads were held up: \
+         nobody led while the controller waited for broker 1, which was in sync last (ISR), as \
+         unclean.leader.election.enable=false rules out the others.",
     );
 }
 
@@ -428,27 +431,30 @@ fn a_link_is_restored_and_a_broker_recovers() {
         (
             "min.isr=3",
             "cut 3 1",
-            "the link between broker 3 and broker 1 to be restored",
+            "restore the link between broker 3 and broker 1",
         ),
-        ("min.isr=3", "isolate 3", "broker 3's links to be restored"),
+        ("min.isr=3", "isolate 3", "restore broker 3's links"),
         (
             "",
             "cut 2 1 / at 2s cut 3 1",
-            "the links of at least 1 of brokers 2 and 3 to be restored",
+            "restore the links of broker 2 or 3",
         ),
         (
             "",
             "cut 2 1 / at 2s kill 3",
-            "at least 1 of brokers 2 and 3, with its links, to recover",
+            "bring back broker 2 or 3, and restore its links",
         ),
         (
             "min.isr=3",
             "cut 3 1 / at 2s kill 3",
-            "broker 3, with its links, to recover",
+            "bring back broker 3, and restore its links",
         ),
     ] {
         let line = cause_under_traffic(settings, &format!("at 2s {steps}"));
-        assert!(line.contains(&format!("Writes need {expected}.")), "{line}");
+        assert!(
+            line.contains(&format!("To write again, {expected}.")),
+            "{line}"
+        );
     }
 }
 
@@ -465,9 +471,10 @@ fn a_send_to_a_frozen_follower_implies_no_election() {
 fn an_outage_that_ended_is_not_told_before_one_that_lasts() {
     assert_cause(
         include_str!("reports/lesser-harm-first.hw"),
-        "Brokers 2 and 3 shut down at 15.2 s. Writes have been stopped since 15.2 s: the ISR is \
-         now below min.insync.replicas=2. Writes need at least 1 of brokers 2 and 3 to recover. \
-         m31–m180 failed (TimeoutException; delivery.timeout.ms = 120 s).",
+        "Brokers 2 and 3 shut down at 15.2 s. Writes have been stopped since 15.2 s. Only 1 \
+         broker is in sync, and min.insync.replicas=2 stops writes until there are 2. To write \
+         again, bring back broker 2 or 3. m31–m180 failed (TimeoutException; delivery.timeout.ms \
+         = 120 s).",
     );
 }
 
@@ -486,8 +493,8 @@ fn every_broker_that_writes_need_is_named() {
     assert_cause(
         include_str!("reports/no-other-replica.hw"),
         "Brokers 1, 2 and 3 shut down at 1 s, 4 s and 8 s. Writes have been stopped since 1 s, \
-         and reads since 8 s: no leader can now be elected without broker 1, 2 or 3 from the ELR. \
-         Writes need brokers 1, 2 and 3 to recover (min.insync.replicas=3).",
+         and reads since 8 s. Nobody leads: the controller waits for broker 1, 2 or 3, which was \
+         in sync (ELR). To write again, bring back brokers 1, 2 and 3 (min.insync.replicas=3).",
     );
 }
 
@@ -536,11 +543,12 @@ fn a_dead_leader_that_had_a_successor_waited_for_the_controller() {
     assert_cause(
         "set client=java\nat 9.3s kill 1\nat 13.3s kill 2\nat 19s kill 3\nat 25.5s start 2 no-wait\n\
          at 35.3s start 3 no-wait",
-        "Brokers 1 and 2 crashed at 9.3 s and 13.3 s, and the partition waited for the \
-         controller to notice. Broker 3 crashed at 19 s, and no leader could be elected without \
-         broker 3 from the ELR (unclean.leader.election.enable=false); broker 2 was passed over \
-         because its unclean shutdown barred it from the ELR. Broker 3 was elected as the last \
-         known leader, which Kafka counts as unclean even with unclean election off.",
+        "Brokers 1 and 2 crashed at 9.3 s and 13.3 s, and the partition waited for the controller \
+         to notice. Broker 3 crashed at 19 s, and nobody led while the controller waited for \
+         broker 3, which was in sync (ELR), as unclean.leader.election.enable=false rules out the \
+         others; broker 2 was passed over because its unclean shutdown barred it from the ELR. \
+         Broker 3 was elected as the last known leader, which Kafka counts as unclean even with \
+         unclean election off.",
     );
 }
 
@@ -549,8 +557,9 @@ fn a_lasting_outage_names_a_cut_link_besides_min_isr() {
     assert_cause(
         "at 1s stop 2,3 / at 5s cut producer 1",
         "Brokers 2 and 3 shut down at 1 s, and broker 1 was cut off from the producer at 5 s. \
-         Writes have been stopped since 1 s: the ISR is now below min.insync.replicas=2. Writes \
-         need the producer's link and at least 1 of brokers 2 and 3 to recover.",
+         Writes have been stopped since 1 s. Only 1 broker is in sync, and min.insync.replicas=2 \
+         stops writes until there are 2. To write again, bring back broker 2 or 3, and restore \
+         the producer's link.",
     );
 }
 
@@ -567,7 +576,7 @@ fn a_session_that_frees_a_cut_off_consumer_is_named() {
 fn a_client_link_or_a_slow_follower_takes_no_replica_from_min_isr() {
     assert_cause(
         "set min.isr=3 / at 0 slow-fetch 2 50ms / at 1s cut producer 1",
-        "Broker 1 was cut off from the producer at 1 s. Writes have been stopped since 1 s: the \
+        "Broker 1 was cut off from the producer at 1 s. Writes have been stopped since 1 s. The \
          producer could not reach leader 1.",
     );
 }
@@ -580,7 +589,7 @@ fn a_leader_stays_replaced_while_its_successor_is_down() {
         "Broker 1 appended m11–m30 after it had been replaced as leader. The new leader lacked \
          m1–m10, which were never committed because leader 1 was cut off from its followers. With \
          acks=0, the producer does not wait for a commit. Broker 1 was cut off from the cluster \
-         at 500 ms. Reads have been stopped since 500 ms: the consumer keeps polling former \
+         at 500 ms. Reads have been stopped since 500 ms. The consumer now keeps polling former \
          leader 1, which has nothing new (metadata.max.age.ms, by default 300 s).",
     );
 }
@@ -641,7 +650,7 @@ fn a_cause_whose_earlier_end_would_not_have_helped_gives_way() {
         (
             "",
             "at 7.4s isolate 2 / at 11s kill 3 / at 17.1s kill 1 / at 19.6s start 1 no-wait / at 34.7s start 3 no-wait",
-            "without broker 3",
+            "waited for broker 3",
             "for the controller",
         ),
         (
@@ -876,7 +885,7 @@ fn a_silent_winner_without_a_successor_names_no_session() {
         "at 10.4s isolate 2 / at 19.8s isolate 3 / at 22.9s stop 1 / at 23s heal 2 / at 44.1s start 1 no-wait",
     );
     assert!(
-        line.contains("o leader could be elected") && !line.contains("session"),
+        line.contains("obody led") && !line.contains("session"),
         "{line}"
     );
 }
@@ -984,8 +993,8 @@ fn the_line_under_the_tiles_has_only_the_worst_problem() {
         (
             "acks=all",
             "at 5s stop 2,3",
-            "Brokers 2 and 3 shut down at 5 s. Writes have been stopped since 5 s: the ISR is now below \
-             min.insync.replicas=2.",
+            "Brokers 2 and 3 shut down at 5 s. Only 1 broker is in sync, and \
+             min.insync.replicas=2 stops writes until there are 2.",
         ),
     ] {
         let script =

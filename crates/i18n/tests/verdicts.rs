@@ -43,7 +43,7 @@ fn with_unclean_election_no_particular_replica_is_awaited() {
     let script = read("crates/i18n/tests/reports/first-back-leads");
     assert_verdict(
         &script,
-        "unavailable for 20 s … The controller had no available replica",
+        "unavailable for 20 s … Nobody led while the controller had no available replica",
     );
 }
 
@@ -112,7 +112,7 @@ fn the_session_timeout_is_blamed_only_if_it_decided_the_outage() {
     };
     assert_verdict(
         &script("12s"),
-        "then). No leader could be elected without broker 1, which has the only replica.",
+        "then). Nobody led while the controller waited for broker 1, which has the only replica.",
     );
     assert_verdict(&script("1s"), "broker.session.timeout.ms");
 }
@@ -168,11 +168,11 @@ fn reported_incidents_get_their_answer() {
         ),
         (
             "rf2-rolling-upgrade",
-            "Writes stopped for 61.7 s … without broker 1, the last in the ISR",
+            "Writes stopped for 61.7 s … waited for broker 1, which was in sync last",
         ),
         (
             "new-broker-id",
-            "have been stopped since … elected without broker 1001",
+            "have been stopped since … waited for broker 1001",
         ),
         (
             "reassign-target-dies",
@@ -204,7 +204,7 @@ fn standing_causes_are_named() {
         ),
         (
             "set acks=1 / then stop 2 / then stop 3 / then produce",
-            "m1 is still hidden … below min.insync.replicas=2",
+            "m1 is still hidden … min.insync.replicas=2 hid new records",
         ),
         (
             "then cut consumer 1 / then produce",

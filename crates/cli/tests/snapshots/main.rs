@@ -68,7 +68,7 @@ fn reported_incidents_keep_their_corrections() {
             "producer-stuck-at-former-leader",
             &[
                 "Writes: still stopped (it ends by itself",
-                "since 5.2 s: the producer kept using former leader 1",
+                "since 5.2 s. The producer kept using former leader 1",
                 "metadata.max.age.ms",
             ][..],
         ),
@@ -115,7 +115,7 @@ fn reported_incidents_keep_their_corrections() {
         ("idle-stall-listed", &["broker 2 stalled at 20 s. "]),
         (
             "links-and-broker",
-            &["Writes need broker 2, with its links, to recover."],
+            &["To write again, bring back broker 2, and restore its links."],
         ),
         (
             "minor-loss-told-first",

@@ -38,7 +38,12 @@ pub fn main_sentences(text: &Text, answer: &Answer) -> Vec<String> {
         if finding.is_lack_of_controller() {
             main.truncate(MAX_SHORT_SENTENCES - 1);
         }
-        main.extend(sentences(text, finding).into_iter().map(|it| (index, it)));
+        // The result beside the cause already says that a client is stopped.
+        let words = match finding {
+            Finding::Outage(OutageFinding::StillBlocked { .. }) => vec![gist(text, finding)],
+            _ => sentences(text, finding),
+        };
+        main.extend(words.into_iter().map(|it| (index, it)));
     }
 
     let mut findings = main.iter().map(|(index, _)| &answer.reasons[*index]);

@@ -9,17 +9,10 @@ use crate::arg::{broker_list, either};
 use crate::impact::duration;
 use crate::{Text, kafka_names, say};
 
-/// Whether a cause has ended. Only those that commonly outlast a run have a present form.
-#[derive(Clone, Copy, PartialEq)]
-pub enum Tense {
-    Past,
-    Present,
-}
-
 /// Describes a cause without a capital or a full stop, so that the text can be part of a longer
 /// sentence.
 pub fn cause_clause(text: &Text, found: &WaitCause) -> String {
-    let mut cause = describe_reason(text, &found.cause, Tense::Past);
+    let mut cause = with_passed_over(text, past_clause(text, &found.cause), &found.cause);
     if found.timeout.is_some() && found.cause.awaits_joining_replica() {
         cause = say!(text, CauseOldSession, cause);
     } else if found.timeout.is_some() && matches!(found.cause, WaitReason::NoSuccessor(_)) {
@@ -79,8 +72,34 @@ pub fn describe_timeout(text: &Text, timeout: &Timeout) -> String {
     words
 }
 
-pub fn describe_reason(text: &Text, cause: &WaitReason, tense: Tense) -> String {
-    let is_present = tense == Tense::Present;
+/// Describes a cause that still applies, while `in_sync` replicas are in the ISR. Only those that
+/// commonly outlast a run have a present form.
+pub fn present_clause(text: &Text, cause: &WaitReason, in_sync: usize) -> String {
+    match cause {
+        WaitReason::NoCandidate {
+            awaited,
+            candidacy,
+            all_needed,
+            ..
+        } if let Some(who) = awaited_brokers(text, awaited, *candidacy, all_needed) => {
+            say!(text, CauseControllerWaits, who)
+        }
+        WaitReason::NoReplicaUp => say!(text, CauseNoReplicaUpNow),
+        WaitReason::SmallIsr { min, .. } => say!(text, CauseBelowMinIsrNow, n = in_sync, min),
+        WaitReason::HwFrozen { min, .. } => say!(text, CauseHwFrozenNow, n = in_sync, min),
+        WaitReason::Followers {
+            brokers,
+            fault: FollowerFault::Slow,
+            removed: false,
+        } => say!(text, CauseSlowHwNow, brokers = broker_list(brokers)),
+        WaitReason::ConsumerAtStaleLeader(broker) => {
+            say!(text, CauseConsumerAtStaleLeaderNow, broker)
+        }
+        _ => past_clause(text, cause),
+    }
+}
+
+fn past_clause(text: &Text, cause: &WaitReason) -> String {
     match cause {
         WaitReason::LeaderSession {
             brokers,
@@ -104,29 +123,21 @@ pub fn describe_reason(text: &Text, cause: &WaitReason, tense: Tense) -> String 
             awaited,
             candidacy,
             all_needed,
-            excluded,
-            is_due_to_setting,
             ..
-        } => {
-            let cause = match awaited_brokers(text, awaited, *candidacy, all_needed) {
-                Some(who) if is_present => say!(text, CauseControllerWaits, who),
-                Some(who) => say!(text, CauseControllerWaited, who),
-                None if *candidacy == Candidacy::StaleElr => say!(text, CauseStaleElr),
-                None => say!(text, CauseNoCandidate),
-            };
-            with_passed_over(text, cause, *excluded, *is_due_to_setting)
-        }
+        } => match awaited_brokers(text, awaited, *candidacy, all_needed) {
+            Some(who) => say!(text, CauseControllerWaited, who),
+            None if *candidacy == Candidacy::StaleElr => say!(text, CauseStaleElr),
+            None => say!(text, CauseNoCandidate),
+        },
         WaitReason::ControllerElection => say!(text, CauseControllerElection),
         WaitReason::Connecting(broker) => say!(text, CauseConnecting, broker),
         WaitReason::ConsumerConnecting(broker) => say!(text, CauseConsumerConnecting, broker),
-        WaitReason::NoReplicaUp if is_present => say!(text, CauseNoReplicaUpNow),
         WaitReason::NoReplicaUp => say!(text, CauseNoReplicaUp),
         WaitReason::NewDisk(broker) => say!(text, CauseNewDisk, broker),
         WaitReason::RemovedLeader(broker) => say!(text, CauseRemovedLeader, broker),
         WaitReason::UncleanTimer => say!(text, CauseUncleanTimer),
         WaitReason::Handover { to, .. } => say!(text, CauseHandover, broker = to),
         WaitReason::LateMetadata(broker) => say!(text, CauseLateMetadata, broker),
-        WaitReason::SmallIsr { min, .. } if is_present => say!(text, CauseBelowMinIsrNow, min),
         WaitReason::SmallIsr { missing, min } => {
             say!(text, CauseSmallIsr, brokers = broker_list(missing), min)
         }
@@ -147,7 +158,6 @@ pub fn describe_reason(text: &Text, cause: &WaitReason, tense: Tense) -> String 
             };
             with_timeout(text, cause, Some(slow.limit))
         }
-        WaitReason::HwFrozen { min, .. } if is_present => say!(text, CauseHwFrozenNow, min),
         WaitReason::HwFrozen { min, .. } => say!(text, CauseHwFrozen, min),
         WaitReason::Followers {
             brokers,
@@ -156,7 +166,6 @@ pub fn describe_reason(text: &Text, cause: &WaitReason, tense: Tense) -> String 
         } => {
             let brokers = broker_list(brokers);
             match (fault, removed) {
-                (FollowerFault::Slow, false) if is_present => say!(text, CauseSlowHwNow, brokers),
                 (FollowerFault::Slow, false) => say!(text, CauseSlowHw, brokers),
                 (FollowerFault::Slow, true) => say!(text, CauseRemoved, brokers),
                 (FollowerFault::Down, false) => say!(text, CauseFollowersDown, brokers),
@@ -222,9 +231,6 @@ pub fn describe_reason(text: &Text, cause: &WaitReason, tense: Tense) -> String 
         }
         WaitReason::ProducerAtStaleLeader(broker) => say!(text, CauseProducerAtStaleLeader, broker),
         WaitReason::SequenceGap => say!(text, CauseSequenceGap),
-        WaitReason::ConsumerAtStaleLeader(broker) if is_present => {
-            say!(text, CauseConsumerAtStaleLeaderNow, broker)
-        }
         WaitReason::ConsumerAtStaleLeader(broker) => say!(text, CauseConsumerAtStaleLeader, broker),
         &WaitReason::ConsumerUnanswered {
             broker,
@@ -272,16 +278,19 @@ fn awaited_brokers(
     })
 }
 
-/// Adds why the replicas that were up could not be elected.
-fn with_passed_over(
-    text: &Text,
-    mut cause: String,
-    excluded: Option<Exclusion>,
-    is_due_to_setting: bool,
-) -> String {
+/// Adds to `cause`, the clause of `reason`, why the replicas that were up could not be elected.
+pub fn with_passed_over(text: &Text, mut cause: String, reason: &WaitReason) -> String {
+    let &WaitReason::NoCandidate {
+        excluded,
+        is_due_to_setting,
+        ..
+    } = reason
+    else {
+        return cause;
+    };
+
     if is_due_to_setting {
-        let limit = "unclean.leader.election.enable=false";
-        cause = say!(text, CauseWithLimit, cause, limit);
+        cause = say!(text, CauseUncleanOff, cause);
     }
     if let Some(Exclusion { broker, reason }) = excluded {
         let why = exclusion_clause(text, reason);

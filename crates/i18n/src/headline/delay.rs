@@ -13,7 +13,7 @@ use highwater_core::kafka::ids::{BrokerSet, Millis};
 use highwater_summary::prevention::Traffic;
 use highwater_summary::{LONG_WAIT, NamedFault, WaitCause, WaitReason};
 
-use super::cause::{Tense, brief_cause_clause, briefly, describe_reason, with_timeout};
+use super::cause::{brief_cause_clause, briefly, present_clause, with_passed_over, with_timeout};
 use super::fault;
 use crate::arg::broker_list;
 use crate::impact::duration;
@@ -139,37 +139,42 @@ fn stands_alone(reason: &WaitReason) -> bool {
         )
 }
 
-/// Says since when `writes` and `reads` have been stopped, and what blocks them now. Two starts
-/// within [`LONG_WAIT`] of each other count as one.
+/// Says since when `writes` and `reads` have been stopped, and then what blocks them now. These are
+/// separate sentences, because another cause may have begun the outage.
 pub fn still_blocked(
     text: &Text,
     writes: Option<Millis>,
     reads: Option<Millis>,
     found: &WaitCause,
-) -> String {
+    in_sync: usize,
+) -> Vec<String> {
     let found = briefly(found);
-    let reason = describe_reason(text, &found.cause, Tense::Present);
-    let cause = with_timeout(text, reason, found.timeout);
+    let clause = present_clause(text, &found.cause, in_sync);
+    let clause = with_passed_over(text, clause, &found.cause);
+    let cause = with_timeout(text, clause, found.timeout);
+
+    match stopped_since(text, writes, reads) {
+        Some(since) => vec![since, say!(text, CauseWhole, cause)],
+        // This clause itself says that records are hidden.
+        None if matches!(found.cause, WaitReason::HwFrozen { .. }) => {
+            vec![say!(text, CauseWhole, cause)]
+        }
+        None => vec![say!(text, CauseOfHidden, cause)],
+    }
+}
+
+/// Two starts within [`LONG_WAIT`] of each other count as one.
+fn stopped_since(text: &Text, writes: Option<Millis>, reads: Option<Millis>) -> Option<String> {
     let (traffic, since) = match (writes, reads) {
-        (None, None) => return say!(text, CauseOfHidden, cause),
+        (None, None) => return None,
         (Some(at), None) => (Traffic::Writes, at),
         (None, Some(at)) => (Traffic::Reads, at),
         (Some(a), Some(b)) if a.0.abs_diff(b.0) < LONG_WAIT.0 => (Traffic::Both, a.max(b)),
         (Some(a), Some(b)) => {
-            return say!(
-                text,
-                StoppedSinceEach,
-                a = duration(a),
-                b = duration(b),
-                cause
-            );
+            let [a, b] = [a, b].map(duration);
+            return Some(say!(text, StoppedSinceEach, a, b));
         }
     };
-    say!(
-        text,
-        StoppedSince,
-        traffic = traffic_name(traffic),
-        at = duration(since),
-        cause
-    )
+    let traffic = traffic_name(traffic);
+    Some(say!(text, StoppedSince, traffic, at = duration(since)))
 }

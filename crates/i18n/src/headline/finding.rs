@@ -30,6 +30,9 @@ pub fn gist(text: &Text, finding: &Finding) -> String {
             traffic,
             cause,
         }) => delay::in_one_sentence(text, faults, *traffic, cause),
+        Finding::Outage(OutageFinding::StillBlocked { .. }) => {
+            sentences(text, finding).pop().unwrap_or_default()
+        }
         _ => sentences(text, finding).swap_remove(0),
     }
 }

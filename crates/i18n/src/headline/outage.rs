@@ -87,7 +87,8 @@ pub fn describe(text: &Text, finding: &OutageFinding) -> Vec<String> {
             writes,
             reads,
             cause,
-        } => delay::still_blocked(text, *writes, *reads, cause),
+            in_sync,
+        } => return delay::still_blocked(text, *writes, *reads, cause, *in_sync),
         OutageFinding::EndsAtRebalance(timeout) => {
             say!(
                 text,

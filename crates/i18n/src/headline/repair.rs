@@ -4,42 +4,67 @@
 //!
 //! | The broker | Example |
 //! |---|---|
-//! | Has failed | "Writes need broker 2 to recover." |
-//! | Is healthy, but has blocked links | "Writes need broker 2's links to be restored." |
-//! | Has failed, and has blocked links | "Writes need broker 2, with its links, to recover." |
+//! | Has failed | "To write again, bring back broker 2." |
+//! | Is healthy, but has blocked links | "To write again, restore broker 2's links." |
+//! | Has failed, and has blocked links | "To write again, bring back broker 2, and restore its links." |
 //!
-//! If any few of several brokers will do, "at least 1 of brokers 2 and 3" takes its place.
+//! If any few of several brokers will do, "broker 2 or 3" or "2 of brokers 1, 2 and 3" takes its
+//! place.
 
-use highwater_core::kafka::ids::{BrokerId, BrokerSet};
+use highwater_core::kafka::ids::BrokerId;
 use highwater_summary::Repair;
+use highwater_summary::prevention::Traffic;
 
-use crate::arg::{broker_list, list};
-use crate::prevention::traffic_name;
+use crate::arg::{broker_list, either, list};
 use crate::{Text, say};
 
 pub fn must_recover(text: &Text, repair: &Repair) -> String {
     let failed = repair.all_of.minus(&repair.healthy);
-    let healthy = repair.all_of.minus(&failed);
-    let links = healthy.iter().map(|id| links_of(text, repair, id));
-    // The links come first, because "broker 2 and broker 3's links" would be ambiguous.
-    let parts = links.chain([
-        repair.controller.then(|| say!(text, NodeController)),
-        repair.producer_link.then(|| say!(text, RepairProducerLink)),
-        (!failed.is_empty()).then(|| {
-            let which = say!(text, TheBrokers, brokers = broker_list(&failed));
-            with_links(text, repair, which, &failed, failed.len())
-        }),
-        (repair.needed > 0).then(|| some_of(text, repair)),
-    ]);
-    let list = list(text, parts.flatten().collect());
+    let has_failed_choice = !repair.some_of.minus(&repair.healthy).is_empty();
 
-    let traffic = traffic_name(repair.traffic);
-    let are_all_links =
-        !repair.controller && repair.all_of.union(&repair.some_of) == repair.healthy;
-    let mut cause = if are_all_links {
-        say!(text, RepairLinksNeeded, traffic, list)
+    let mut absent = Vec::new();
+    if repair.controller {
+        absent.push(say!(text, NodeController));
+    }
+    if !failed.is_empty() {
+        absent.push(say!(text, TheBrokers, brokers = broker_list(&failed)));
+    }
+    let mut returning = failed.clone();
+    let mut n = failed.len();
+    if has_failed_choice {
+        absent.push(some_of(text, repair, absent.is_empty()));
+        returning = returning.union(&repair.some_of);
+        n += repair.needed;
+    }
+
+    let mut links = Vec::new();
+    if repair.links.iter().any(|(id, _)| returning.contains(*id)) {
+        links.push(say!(text, RepairOwnLinks, n));
+    }
+    let healthy = repair.all_of.minus(&failed);
+    links.extend(healthy.iter().filter_map(|id| links_of(text, repair, id)));
+    if repair.producer_link {
+        links.push(say!(text, RepairProducerLink));
+    }
+    if repair.needed > 0 && !has_failed_choice {
+        let which = some_of(text, repair, links.is_empty());
+        links.push(say!(text, RepairLinksOf, which));
+    }
+
+    let steps = match (absent.is_empty(), links.is_empty()) {
+        (_, true) => say!(text, RepairBringBack, list = list(text, absent)),
+        (true, _) => say!(text, RepairRestore, list = list(text, links)),
+        _ => say!(
+            text,
+            RepairBoth,
+            a = list(text, absent),
+            b = list(text, links)
+        ),
+    };
+    let mut cause = if repair.traffic == Traffic::Reads {
+        say!(text, RepairForReads, steps)
     } else {
-        say!(text, RepairNeeded, traffic, list)
+        say!(text, RepairForWrites, steps)
     };
     if let Some(min) = repair.min {
         let limit = format!("min.insync.replicas={min}");
@@ -61,33 +86,13 @@ fn links_of(text: &Text, repair: &Repair, broker: BrokerId) -> Option<String> {
     })
 }
 
-/// Names the brokers of which only some are needed, or their links.
-fn some_of(text: &Text, repair: &Repair) -> String {
-    let n = repair.needed;
-    let which = say!(
-        text,
-        RepairSomeOf,
-        n,
-        brokers = broker_list(&repair.some_of)
-    );
-    if repair.some_of.minus(&repair.healthy).is_empty() {
-        say!(text, RepairLinksOf, which)
+/// Names the brokers of which only some are needed. "Or" is clear only if it `is_alone` in its list.
+fn some_of(text: &Text, repair: &Repair, is_alone: bool) -> String {
+    let (n, brokers) = (repair.needed, &repair.some_of);
+    if n == 1 && is_alone {
+        let names = brokers.iter().map(|id| text.broker_name(id));
+        say!(text, RepairAnyOf, brokers = either(text, names.collect()))
     } else {
-        with_links(text, repair, which, &repair.some_of, n)
-    }
-}
-
-/// Adds their links to `which`, the name of `n` of `brokers`, if those need a repair too.
-fn with_links(
-    text: &Text,
-    repair: &Repair,
-    which: String,
-    brokers: &BrokerSet,
-    n: usize,
-) -> String {
-    if repair.links.iter().any(|(id, _)| brokers.contains(*id)) {
-        say!(text, RepairWithLinks, which, n)
-    } else {
-        which
+        say!(text, RepairSomeOf, n, brokers = broker_list(brokers))
     }
 }

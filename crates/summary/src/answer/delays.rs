@@ -12,6 +12,7 @@ use crate::cause::{
 };
 use crate::facts::{Facts, LONG_WAIT};
 use crate::finding::{Finding, NamedFault, OutageFinding};
+use crate::in_sync::in_sync_without;
 use crate::index::Fault;
 use crate::interval::{Interval, subtract_intervals, total_length, within};
 use crate::outages::{Service, ServiceOutage};
@@ -377,6 +378,7 @@ pub(super) fn explain_delays(
         .flat_map(|(service, outage)| key_faults(facts, *service, outage));
     // The sentences of a loss say what a broker lacked, but not which fault began that.
     let mut key_faults: Vec<_> = reported.chain(faults_that_began_loss(facts)).collect();
+    let partition = &facts.index.last().partition;
     let mut told = Vec::new();
     for chosen in causes {
         let faults = faults_behind(facts, &chosen.cause);
@@ -391,6 +393,7 @@ pub(super) fn explain_delays(
             lasting.push(Finding::Outage(OutageFinding::StillBlocked {
                 writes: since(&delays.writes, Traffic::Reads),
                 reads: since(&delays.reads, Traffic::Writes),
+                in_sync: in_sync_without(partition, &chosen.cause.cause.blamed_brokers()),
                 cause: chosen.cause,
             }));
         } else {

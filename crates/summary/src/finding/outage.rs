@@ -65,6 +65,8 @@ pub enum OutageFinding {
         writes: Option<Millis>,
         reads: Option<Millis>,
         cause: WaitCause,
+        /// How many replicas are in sync, if the cause is min ISR.
+        in_sync: usize,
     },
     /// An outage that outlasts the run ends when the controller's periodic check elects the
     /// preferred leader.

@@ -11,7 +11,7 @@ use highwater_core::scenario::Action;
 use highwater_summary::answer::{Data, Period};
 use highwater_summary::{
     BrokerExit, ExitReason, FailureFinding, Finding, LossFinding, NoteFinding, OutageFinding,
-    OutcomeFinding, RecordFinding,
+    OutcomeFinding, RecordFinding, WaitReason,
 };
 
 use super::elections::{Damage, is_eligible};
@@ -282,7 +282,20 @@ fn supports_outage(
             writes,
             reads,
             cause,
+            in_sync,
         } => {
+            let is_counted = matches!(
+                cause.cause,
+                WaitReason::SmallIsr { .. } | WaitReason::HwFrozen { .. }
+            );
+            let mut windows = cause
+                .periods
+                .iter()
+                .map(|it| Window::new(history, it.period()));
+            if is_counted && !windows.any(|it| it.had_isr(|isr| isr.len() == *in_sync)) {
+                return Some(false);
+            }
+
             let mut lasting = delays.to_vec();
             lasting.retain(|delay| delay.end.is_none());
             writes

@@ -3,7 +3,7 @@
 use highwater_core::kafka::ids::{BrokerId, BrokerSet};
 use highwater_core::kafka::settings::{Acks, Settings};
 use highwater_i18n::arg::{broker_list, either};
-use highwater_i18n::headline::cause_clause;
+use highwater_i18n::headline::{cause_clause, present_clause};
 use highwater_i18n::keys::slot;
 use highwater_i18n::prevention::traffic_name;
 use highwater_i18n::{Arg, Key, Text, kafka_names, say};
@@ -53,7 +53,8 @@ impl Wording<'_> {
     fn reason(self, cause: &PresentCause) -> String {
         let Wording { text, status, .. } = self;
         let traffic = traffic_name(cause.traffic);
-        let leader = status.partition.leader;
+        let in_sync = in_sync_without(&status.partition, &cause.reason.blamed_brokers());
+        let clause = || present_clause(text, &cause.reason, in_sync);
 
         match cause.reason {
             WaitReason::LeaderAway { broker, .. } | WaitReason::LeaderCutOff(broker) => {
@@ -62,19 +63,15 @@ impl Wording<'_> {
             }
             WaitReason::ClientsCutOff(broker) => say!(text, NowClientsCutOff, traffic, broker),
             WaitReason::NoController { .. } => say!(text, NowNoController, traffic),
-            WaitReason::NoCandidate { .. } => self.awaited_leader(cause),
-            WaitReason::NoReplicaUp => say!(text, NowNoReplicaUp, traffic),
-            WaitReason::SmallIsr { ref missing, min } if let Some(broker) = leader => {
-                let n = in_sync_without(&self.status.partition, missing);
-                match cause.traffic {
-                    Traffic::Writes => say!(text, NowRejected, broker, n, min),
-                    _ => say!(text, NowRejectedAndUnread, broker, n, min),
-                }
+            // Without an ending, the return of the awaited brokers is not known to help.
+            WaitReason::NoCandidate { .. } if cause.ending.is_none() => say!(text, NowNoLeader),
+            WaitReason::SmallIsr { .. } if cause.traffic != Traffic::Writes => {
+                say!(text, NowRejectedAndUnread, cause = clause())
             }
-            WaitReason::HwFrozen { ref missing, min } => {
-                let n = in_sync_without(&self.status.partition, missing);
-                say!(text, NowHwFrozen, n, min)
-            }
+            WaitReason::NoCandidate { .. }
+            | WaitReason::NoReplicaUp
+            | WaitReason::SmallIsr { .. }
+            | WaitReason::HwFrozen { .. } => say!(text, CauseWhole, cause = clause()),
             WaitReason::Followers { ref brokers, .. } => self.held_hw(cause.traffic, brokers),
             WaitReason::RemovalNeededController(ref brokers) => {
                 let brokers = broker_list(brokers);
@@ -100,7 +97,6 @@ impl Wording<'_> {
             | WaitReason::NewDisk(_)
             | WaitReason::RemovedLeader(_)
             | WaitReason::UncleanTimer
-            | WaitReason::SmallIsr { .. }
             | WaitReason::NoSuccessor(_)
             | WaitReason::ImpossibleMinIsr { .. }
             | WaitReason::TooFarBehind(_)
@@ -208,7 +204,8 @@ impl Wording<'_> {
         let which = if needed == brokers.len() {
             say!(text, NowAllOf, brokers = broker_list(brokers))
         } else if needed == 1 {
-            say!(text, NowAnyOf, brokers = self.any_of(brokers))
+            let names = brokers.iter().map(|id| text.broker_name(id));
+            say!(text, NowAnyOf, brokers = either(text, names.collect()))
         } else {
             say!(text, NowSomeOf, n = needed, brokers = broker_list(brokers))
         };
@@ -218,24 +215,6 @@ impl Wording<'_> {
             say!(text, EndsCatchUp, which)
         } else {
             say!(text, EndsReturn, which)
-        }
-    }
-
-    fn awaited_leader(self, cause: &PresentCause) -> String {
-        let Wording { text, status, .. } = self;
-        let traffic = traffic_name(cause.traffic);
-        let Some(Ending::Return {
-            brokers: awaited, ..
-        }) = &cause.ending
-        else {
-            return say!(text, NowNoLeader, traffic);
-        };
-
-        let brokers = self.any_of(awaited);
-        if awaited.minus(&status.partition.elr).is_empty() {
-            say!(text, NowAwaitsElr, traffic, brokers)
-        } else {
-            say!(text, NowAwaitsLastInSync, traffic, brokers)
         }
     }
 
@@ -294,13 +273,5 @@ impl Wording<'_> {
             Some(SlowLink(_) | SlowFetch) => Key::StateSlow,
             None => Key::StateBehind,
         }
-    }
-
-    /// For example, "2 or 3".
-    fn any_of(self, brokers: &BrokerSet) -> String {
-        either(
-            self.text,
-            brokers.iter().map(|id| self.text.broker_name(id)).collect(),
-        )
     }
 }

@@ -237,10 +237,10 @@ fn the_result_is_the_worst_tile_or_the_one_that_a_flip_changed() {
 fn a_list_of_faults_never_stands_alone() {
     let session = open("at 0 produce\nat 1s kill 2,3\nat 15s produce");
     let figure = ShortAnswer::for_figure(&Text::english(), &session);
-    expect!["Writes have been stopped since 1 s: the ISR is now below min.insync.replicas=2."]
+    expect!["Only 1 broker is in sync, and min.insync.replicas=2 stops writes until there are 2."]
         .assert_eq(&figure.reason.join(" "));
     expect![[r#"
-        Writes: still stopped | Reads: nothing new becomes readable | Brokers 2 and 3 crashed. Writes have been stopped since 1 s: the ISR is now below min.insync.replicas=2.
+        Writes: still stopped | Reads: nothing new becomes readable | Brokers 2 and 3 crashed. Only 1 broker is in sync, and min.insync.replicas=2 stops writes until there are 2.
     "#]].assert_eq(&short_answer(&session));
 }
 
@@ -248,7 +248,7 @@ fn a_list_of_faults_never_stands_alone() {
 fn the_reason_is_about_an_endless_outage_rather_than_a_duplicate() {
     let session = open("set retries=3\nat 0 produce lose=response\nat 40s kill 1,2,3");
     expect![[r#"
-        Writes: still stopped | Reads: still stopped | Brokers 1, 2 and 3 crashed. Writes and reads have been stopped since 40 s: no leader can now be elected without each of brokers 2 and 3, because the whole ELR crashed.
+        Writes: still stopped | Reads: still stopped | Brokers 1, 2 and 3 crashed. Nobody leads: the controller waits for each of brokers 2 and 3, because the whole ELR crashed.
     "#]].assert_eq(&short_answer(&session));
 }
 

@@ -102,29 +102,29 @@ const LINES: &[(&str, &str, u64, &str)] = &[
         "",
         TWO_STOPPED,
         15_000,
-        "Leader 1 rejects writes, so nothing new can be read: 1 replica is in sync, and min.insync.replicas=2. \
-         Broker 2 or 3 must come back.",
+        "Only 1 broker is in sync, and min.insync.replicas=2 stops writes until there are 2, so \
+         nothing new can be read. Broker 2 or 3 must come back.",
     ),
     (
         "min.isr=3",
         TWO_STOPPED,
         15_000,
-        "Leader 1 rejects writes, so nothing new can be read: 1 replica is in sync, and min.insync.replicas=3. \
-         Brokers 2 and 3 must come back.",
+        "Only 1 broker is in sync, and min.insync.replicas=3 stops writes until there are 3, so \
+         nothing new can be read. Brokers 2 and 3 must come back.",
     ),
     (
         "acks=1",
         TWO_STOPPED,
         15_000,
-        "New records cannot be read: committing them needs 2 replicas in sync (min.insync.replicas), and there is only 1. \
+        "Only 1 broker is in sync, and min.insync.replicas=2 hides new records until there are 2. \
          Broker 2 or 3 must come back.",
     ),
     (
         "",
         NO_LEADER,
         30_000,
-        "Writes and reads have no leader. The controller waits for broker 3, which is in the ELR. \
-         Broker 2 is up, but may lack committed records, and unclean election is off.",
+        "Nobody leads: the controller waits for broker 3, which was in sync (ELR). Broker 2 is \
+         up, but may lack committed records, and unclean election is off.",
     ),
     (
         "",

@@ -364,7 +364,7 @@ fn data_says_when_an_unclean_election_would_recover_a_record() {
 #[test]
 fn a_figures_reason_is_one_statement_that_names_the_cause_in_every_language() {
     for (script, cause) in [
-        // Korean says in one sentence that writes have stopped, and in a second why.
+        // One sentence says that writes have stopped, and a second why.
         (
             "0_traffic_every_500ms_for_20s~5s_stop_2,3",
             "min.insync.replicas=2",
@@ -372,7 +372,7 @@ fn a_figures_reason_is_one_statement_that_names_the_cause_in_every_language() {
         // The faults alone take a sentence.
         (
             "0_traffic_every_500ms_for_60s~1s_pause-fetch_2~2s_freeze_3",
-            "ISR",
+            "min.insync.replicas=2",
         ),
         ("set_acks=1~.stall_2,3~.produce~.kill_1", "acks=1"),
     ] {
