@@ -110,10 +110,10 @@ fn elr_is_not_blamed_where_it_would_not_have_helped() {
     assert_cause(
         "set elr=off / then stop 3 / then kill 2 / then await-fenced 2 / then kill 1 / then await-fenced 1 / then \
          start 2",
-        "Broker 3 shut down at 0 ms, and brokers 2 and 1 crashed at 802 ms and 10.9 s. Writes \
-         have been stopped since 802 ms, and reads since 10.9 s. Nobody leads: the controller \
-         waits for broker 1, which was in sync last (ISR), as \
-         unclean.leader.election.enable=false rules out the others.",
+        "Broker 3 shut down at 0 ms. Broker 2 crashed at 802 ms, and the partition waited for it, \
+         because it was in the ISR. Broker 1 crashed at 10.9 s. Writes have been stopped since \
+         802 ms, and reads since 10.9 s. Nobody leads: the controller waits for broker 1, which \
+         was in sync last (ISR), as unclean.leader.election.enable=false rules out the others.",
     );
 }
 
@@ -853,7 +853,12 @@ fn records_that_are_later_than_the_outage_is_long_get_a_cause_for_the_rest() {
 #[test]
 fn a_loss_without_a_crash_names_the_broker_that_took_over() {
     let line = cause_under_traffic("acks=1", "at 14.1s pause-fetch 2 / at 16.3s stop 1");
-    assert!(line.contains("Broker 2 took over without them."), "{line}");
+    assert!(
+        line.contains(
+            "Leadership moved to broker 2, which lacked them, because of a controlled shutdown."
+        ),
+        "{line}"
+    );
 }
 
 #[test]
@@ -987,8 +992,9 @@ fn the_line_under_the_tiles_has_only_the_worst_problem() {
         (
             "acks=1",
             "at 2s pause-fetch 2,3 / at 5.2s kill 1",
-            "With acks=1, the old leader acknowledged m5–m10 without waiting for its followers, then \
-             crashed. Those records were never committed, because brokers 2 and 3 had not fetched them.",
+            "With acks=1, the old leader acknowledged m5–m10 without waiting for its followers, \
+             then crashed. Broker 2 had stalled, but was still in the ISR, so it was elected \
+             without them.",
         ),
         (
             "acks=all",

@@ -131,7 +131,7 @@ fn a_stall_that_ends_below_min_isr_is_one_outage() {
 fn a_silent_loss_has_its_own_cause() {
     assert_verdict(
         "set acks=0 / then produce / at 1s stop 1 / at 1.1s produce",
-        "silently lost: m2. m2 was rejected: … old leader after its shutdown, and",
+        "silently lost: m2. m2 was rejected: … old leader after a controlled shutdown, and",
     );
     assert_verdict(
         "set acks=0 / then produce / at 1.1s produce to=2",

@@ -26,7 +26,7 @@ use highwater_core::sim::impact::Blocker;
 
 pub(crate) use blame::{
     faults_behind, faults_that_began, faults_that_began_loss, faults_that_excluded,
-    faults_that_prolonged, lasting_faults_of,
+    faults_that_prolonged, lasting_faults_of, superseded_cause,
 };
 pub use eligibility::{Candidacy, Exclusion, ExclusionReason};
 pub(crate) use leader::{electable, expired_session, session_timeout};

@@ -152,8 +152,8 @@ impl RecordWait<'_> {
     }
 
     /// The times in which the request lay unread while a broker completed earlier ones, if they are
-    /// a major part of this wait. An earlier request that took a major part by itself is left out,
-    /// because whatever held it up is the better explanation.
+    /// a major part of this wait. An earlier request that stalled, or took a major part by itself,
+    /// is left out, because whatever held it up is the better explanation.
     fn connection_queue_waits(&self, facts: Facts<'_>) -> Option<Vec<WaitPeriod>> {
         let total = self.period.duration()?;
         let own = facts.impact.record(self.record)?.send;
@@ -181,7 +181,8 @@ impl RecordWait<'_> {
                     break;
                 }
                 EventKind::ProduceCompleted { broker, .. } if broker == leader => {
-                    if !is_major_part(event.at.since(since), total) {
+                    let time = event.at.since(since);
+                    if time < SHORTEST_STALL && !is_major_part(time, total) {
                         let queue = whole.with(WaitReason::ConnectionQueue(leader));
                         unread.extend(queue.clipped(since, event.at));
                     }

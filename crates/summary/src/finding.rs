@@ -13,7 +13,7 @@ use crate::interval::FOREVER;
 use crate::timeout::Timeout;
 
 pub use failure::{Expiry, FailureFinding, IsrShortfall, SendLimit};
-pub use loss::{CommitObstacle, LossFinding};
+pub use loss::{CommitObstacle, LossFinding, Succession};
 pub use note::NoteFinding;
 pub use outage::{NamedFault, OutageFinding, Repair};
 pub use outcome::OutcomeFinding;

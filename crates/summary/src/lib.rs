@@ -62,7 +62,7 @@ pub use facts::{LONG_WAIT, NOTICEABLE};
 pub use finding::{
     CommitObstacle, Expiry, FailureFinding, Finding, IsrShortfall, LossFinding, NamedFault,
     NoteFinding, OutageFinding, OutcomeFinding, RecordFinding, Records, Repair, SendLimit,
-    Severity,
+    Severity, Succession,
 };
 pub use history::{History, ServiceState};
 pub use hw_holds::HwHold;

@@ -171,13 +171,41 @@ fn reported_incidents_keep_their_corrections() {
         ),
         (
             "follower-exits",
-            &[
-                "Writes: still stopped",
-                "Broker 2 exited",
-                "Broker 3 exited",
-            ],
+            &["Writes: still stopped", "Brokers 2 and 3 exited"],
         ),
         ("elr-only-postpones-the-loss", &["prevented by: acks=all"]),
+        (
+            "since-has-a-later-cause",
+            &[
+                "Broker 3 stalled at 3 s, and reads waited for it",
+                "since 3 s. The consumer now",
+            ],
+        ),
+        ("no-leader-but-acks-go-on", &["went on acknowledging sends"]),
+        (
+            "slow-follower-unnamed",
+            &["\nBroker 2 slowed down, and writes and reads waited for it"],
+        ),
+        (
+            "preferred-election-unnamed",
+            &["because of a preferred leader election"],
+        ),
+        (
+            "kill-all-fix-adds-replica",
+            &[
+                "Brokers 1, 2 and 3 exited, because a restart must wait",
+                "zookeeper.session.timeout.ms = 18 s",
+                "prevented by: KRaft + Kafka 3.9 (writes and reads still stop for up to 8.3 s)\n",
+            ],
+        ),
+        (
+            "reads-number-from-unnamed-fault",
+            &["Broker 3 stalled at 25 s, and reads waited"],
+        ),
+        (
+            "acks0-loss-early-and-unexplained",
+            &["has m5–m15", "broker 2 had not fetched them"],
+        ),
     ] {
         let file = format!("crates/cli/tests/snapshots/reports/{name}.hw");
         let (_, answer) = story_and_answer(&file, &[]);

@@ -26,14 +26,21 @@ pub fn brief_cause_clause(text: &Text, found: &WaitCause) -> String {
     cause_clause(text, &briefly(found))
 }
 
+/// Leaves out how a session is counted. Other timeouts keep their periodic check, which can add half
+/// as much again.
+pub fn brief_timeout(mut timeout: Timeout) -> Timeout {
+    if timeout.from_heartbeat {
+        timeout.checked_every = None;
+        timeout.from_heartbeat = false;
+    }
+    timeout
+}
+
 /// Leaves to the full verdict how a session is counted, and the ELR's ordinary reason to pass a
-/// broker over. Other timeouts keep their periodic check, which can add half as much again.
+/// broker over.
 pub fn briefly(found: &WaitCause) -> WaitCause {
     let mut brief = found.clone();
-    if let Some(session) = brief.timeout.as_mut().filter(|it| it.from_heartbeat) {
-        session.checked_every = None;
-        session.from_heartbeat = false;
-    }
+    brief.timeout = brief.timeout.map(brief_timeout);
     if let WaitReason::NoCandidate { excluded, .. } = &mut brief.cause {
         excluded.take_if(|it| matches!(it.reason, ExclusionReason::IsrMetMinimum(_)));
     }

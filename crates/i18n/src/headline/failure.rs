@@ -158,12 +158,16 @@ pub fn misdirection_clause(text: &Text, misdirection: Misdirection) -> String {
     let Misdirection::StaleMetadata(change) = misdirection else {
         return say!(text, SendToNonLeader);
     };
-    let change = Arg::Said(match change {
+    say!(text, SendToOldLeader, change = leader_move_name(change))
+}
+
+pub fn leader_move_name(change: LeaderMove) -> Arg<'static> {
+    Arg::Said(match change {
+        LeaderMove::PreferredElection => Key::LeaderMovePreferred,
         LeaderMove::Rebalance => Key::LeaderMoveRebalance,
         LeaderMove::RequestedElection => Key::LeaderMoveElection,
         LeaderMove::Reassignment => Key::LeaderMoveReassignment,
         LeaderMove::Shutdown => Key::LeaderMoveShutdown,
         LeaderMove::Failover => Key::LeaderMoveFailover,
-    });
-    say!(text, SendToOldLeader, change)
+    })
 }

@@ -1,6 +1,7 @@
 //! Words why records were lost, or may still be.
 
-use highwater_summary::{CommitObstacle, LossFinding};
+use highwater_core::kafka::ids::BrokerId;
+use highwater_summary::{CommitObstacle, LossFinding, Succession};
 
 use super::{cause, failure};
 use crate::arg::{Arg, broker_list, either};
@@ -44,14 +45,18 @@ pub fn describe(text: &Text, finding: &LossFinding) -> Vec<String> {
             } else {
                 say!(text, EffectEarlyAck, records = names(records))
             };
-            let why = hold.iter().map(|hold| hold_clause(text, hold, n));
-            let uncommitted = why.map(|why| say!(text, LossNeverCommitted, n, why));
-            let takeover = successor.map(|broker| say!(text, LossTookOver, broker, n));
-            return [ack]
-                .into_iter()
-                .chain(uncommitted)
-                .chain(takeover)
-                .collect();
+            let mut sentences = vec![ack];
+            sentences.extend(hold.as_ref().map(|it| never_committed(text, it, n)));
+            if let Some((broker, how)) = *successor {
+                // A short answer has room for two sentences, and an unexpected successor says more.
+                let place = if how == Succession::Failover {
+                    sentences.len()
+                } else {
+                    1
+                };
+                sentences.insert(place, took_over(text, broker, how, n));
+            }
+            return sentences;
         }
         LossFinding::UnconfirmedNotAppended { records, at } => say!(
             text,
@@ -99,6 +104,7 @@ pub fn describe(text: &Text, finding: &LossFinding) -> Vec<String> {
         LossFinding::Uncommitted {
             records,
             is_unconfirmed,
+            successor,
             hold,
         } => {
             let loss = match hold {
@@ -109,7 +115,8 @@ pub fn describe(text: &Text, finding: &LossFinding) -> Vec<String> {
                 None => say!(text, LossNotYetCommitted, records = names(records)),
             };
             let acks = is_unconfirmed.then(|| say!(text, LossAcksZero));
-            return [loss].into_iter().chain(acks).collect();
+            let takeover = successor.map(|(id, how)| took_over(text, id, how, records.len()));
+            return [loss].into_iter().chain(acks).chain(takeover).collect();
         }
         LossFinding::PassedOver { records, exclusion } => say!(
             text,
@@ -134,9 +141,20 @@ pub fn describe(text: &Text, finding: &LossFinding) -> Vec<String> {
         LossFinding::JoinedAtStaleHw(broker) => say!(text, LossStaleJoin, broker),
         LossFinding::LeaderLacksInitial(broker) => say!(text, LossLeaderLacksInitial, broker),
         LossFinding::NoElectableCopy {
-            wiped: Some(broker),
-        } => say!(text, LossLastCopyWiped, broker),
-        LossFinding::NoElectableCopy { wiped: None } => say!(text, LossNoElectableCopy),
+            records,
+            wiped,
+            hold,
+        } => {
+            let loss = match wiped {
+                Some(broker) => say!(text, LossLastCopyWiped, broker),
+                None if records.is_empty() => say!(text, LossNoElectableCopy),
+                None => say!(text, LossNoElectableCopyOf, records = names(records)),
+            };
+            let why = hold
+                .iter()
+                .map(|it| never_committed(text, it, records.len()));
+            return [loss].into_iter().chain(why).collect();
+        }
         LossFinding::MistakenForRetry(records) => {
             say!(text, LossMistakenForRetry, records = names(records))
         }
@@ -151,6 +169,27 @@ pub fn describe(text: &Text, finding: &LossFinding) -> Vec<String> {
         LossFinding::ElectedLastKnownLeader { broker, .. } => say!(text, EffectLastKnown, broker),
     };
     vec![only]
+}
+
+/// Says why `broker` became the leader without `n` records.
+fn took_over(text: &Text, broker: BrokerId, how: Succession, n: usize) -> String {
+    match how {
+        Succession::Failover => say!(text, LossTookOver, broker, n),
+        Succession::Stalled => say!(text, LossStalledTookOver, broker, n),
+        Succession::Planned(change) => {
+            let change = failure::leader_move_name(change);
+            say!(text, LossPlannedTakeover, broker, n, change)
+        }
+    }
+}
+
+fn never_committed(text: &Text, hold: &CommitObstacle, n: usize) -> String {
+    say!(
+        text,
+        LossNeverCommitted,
+        n,
+        why = hold_clause(text, hold, n)
+    )
 }
 
 /// Says what kept `n` records from being committed.

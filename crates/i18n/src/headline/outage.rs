@@ -1,7 +1,7 @@
 //! Words the outages and waits of writes and reads.
 
 use highwater_summary::answer::Period;
-use highwater_summary::{BrokerExit, ExitReason, OutageFinding, Part, Service};
+use highwater_summary::{ExitReason, OutageFinding, Part, Service};
 
 use super::cause::{self, cause_clause};
 use super::{delay, fault, repair};
@@ -114,17 +114,25 @@ pub fn describe(text: &Text, finding: &OutageFinding) -> Vec<String> {
             say!(text, WritesStayBlocked, why = blocker(text, by))
         }
         OutageFinding::MustRecover(needed) => repair::must_recover(text, needed),
-        OutageFinding::ShutdownBlocked(brokers) => say!(
-            text,
-            CauseWhole,
-            cause = say!(text, ShutdownBlocked, brokers = broker_list(brokers))
-        ),
-        &OutageFinding::Exited(BrokerExit { broker, reason }) => match reason {
-            ExitReason::OldSession => say!(text, ExitedInOldSession, broker),
-            ExitReason::RegistrationTimeout => say!(text, ExitedUnregistered, broker),
-            ExitReason::LongerLog { hangs: true } => say!(text, HungWithLongerLog, broker),
-            ExitReason::LongerLog { hangs: false } => say!(text, ExitedWithLongerLog, broker),
-        },
+        OutageFinding::ShutdownBlocked(brokers) => {
+            say!(text, ShutdownWaited, brokers = broker_list(brokers))
+        }
+        OutageFinding::Exited {
+            brokers,
+            reason,
+            session,
+        } => {
+            let brokers = broker_list(brokers);
+            match reason {
+                ExitReason::OldSession => {
+                    let timeout = cause::describe_timeout(text, &cause::brief_timeout(*session));
+                    say!(text, ExitedInOldSession, brokers, timeout)
+                }
+                ExitReason::RegistrationTimeout => say!(text, ExitedUnregistered, brokers),
+                ExitReason::LongerLog { hangs: true } => say!(text, HungWithLongerLog, brokers),
+                ExitReason::LongerLog { hangs: false } => say!(text, ExitedWithLongerLog, brokers),
+            }
+        }
         OutageFinding::StartIgnored { broker, at } => {
             say!(text, StartIgnored, broker, at = duration(*at))
         }

@@ -8,7 +8,7 @@ use super::service::{Delays, ServiceDelays};
 use super::{Period, repair};
 use crate::cause::{
     WaitCause, WaitReason, faults_behind, faults_that_began, faults_that_began_loss,
-    faults_that_excluded, faults_that_prolonged,
+    faults_that_excluded, faults_that_prolonged, superseded_cause,
 };
 use crate::facts::{Facts, LONG_WAIT};
 use crate::finding::{Finding, NamedFault, OutageFinding};
@@ -167,16 +167,17 @@ fn waiting_clients(waits: &Waits, found: &WaitCause, traffic: Traffic) -> Traffi
             WaitReason::Followers { .. } | WaitReason::RemovalNeededController(_)
         )
     };
-    let has_waited = |service| {
-        let periods = found.periods.iter();
-        let shared: Vec<WaitPeriod> = periods
-            .flat_map(|it| within(waits.periods(service), it.period()))
-            .filter(|it| is_for_followers(&it.by))
-            .collect();
-        total_length(&shared).0 > found.duration().0 / 2
+    let has_waited = |periods: &[WaitPeriod]| {
+        fills_most_of(found, periods.iter().filter(|it| is_for_followers(&it.by)))
     };
 
-    if is_for_followers(&found.cause) && has_waited(Service::Writes) && has_waited(Service::Reads) {
+    // New records wait for the followers even while the consumer is still busy with older ones.
+    let have_reads_waited =
+        has_waited(waits.periods(Service::Reads)) || has_waited(waits.unreadable());
+    if is_for_followers(&found.cause)
+        && have_reads_waited
+        && has_waited(waits.periods(Service::Writes))
+    {
         Traffic::Both
     } else {
         traffic
@@ -189,10 +190,13 @@ fn has_stopped(service: &ServiceDelays<'_>, found: &WaitCause) -> bool {
     let alike = outages
         .flat_map(|it| &it.causes)
         .filter(|it| found.includes(it));
-    let shared: Vec<WaitPeriod> = alike
-        .flat_map(|it| &it.periods)
-        .flat_map(|it| within(&found.periods, it.period()))
-        .collect();
+    fills_most_of(found, alike.flat_map(|it| &it.periods))
+}
+
+/// Whether `periods` cover more than half of the time that `found` lasted.
+fn fills_most_of<'a>(found: &WaitCause, periods: impl Iterator<Item = &'a WaitPeriod>) -> bool {
+    let shared = periods.flat_map(|it| within(&found.periods, it.period()));
+    let shared: Vec<WaitPeriod> = shared.collect();
     total_length(&shared).0 > found.duration().0 / 2
 }
 
@@ -285,6 +289,7 @@ fn reported_outages<'a>(
 
 /// The faults that no sentence has named yet.
 struct UnnamedFaults<'a> {
+    facts: Facts<'a>,
     faults: Vec<&'a Interval<Fault>>,
     /// Whether a fault is named with its time.
     is_timed: bool,
@@ -293,7 +298,11 @@ struct UnnamedFaults<'a> {
 impl<'a> UnnamedFaults<'a> {
     fn new(facts: Facts<'a>, is_timed: bool) -> Self {
         let faults = facts.index.faults.iter().collect();
-        UnnamedFaults { faults, is_timed }
+        UnnamedFaults {
+            facts,
+            faults,
+            is_timed,
+        }
     }
 
     /// Names those of `wanted` that are still unnamed, in time order.
@@ -306,13 +315,22 @@ impl<'a> UnnamedFaults<'a> {
         .collect()
     }
 
-    /// Names each of `key_faults` before the first of the `past` findings that began later, and the
-    /// faults that are still `broken` last.
+    /// Tells `cause` with its unnamed faults. Also returns its start.
+    fn tell(&mut self, cause: WaitCause, traffic: Option<Traffic>) -> (Millis, Finding) {
+        let start = cause.start();
+        let finding = OutageFinding::Delayed {
+            faults: self.take(&faults_behind(self.facts, &cause)),
+            traffic,
+            cause,
+        };
+        (start, Finding::Outage(finding))
+    }
+
+    /// Names each of `key_faults` before the first of the `past` findings that began later.
     fn insert_among(
         mut self,
         past: Vec<(Millis, Finding)>,
         key_faults: &[&Interval<Fault>],
-        broken: &[&Interval<Fault>],
     ) -> Vec<Finding> {
         let mut name = |wanted: &[&Interval<Fault>]| {
             let faults = self.take(wanted);
@@ -326,7 +344,7 @@ impl<'a> UnnamedFaults<'a> {
             findings.extend(name(&earlier));
             findings.push(finding);
         }
-        findings.extend(name(&[key_faults, broken].concat()));
+        findings.extend(name(key_faults));
         findings
     }
 }
@@ -339,21 +357,16 @@ pub(crate) fn explain_outage(
     service: Service,
     outage: &ServiceOutage,
 ) -> Vec<Finding> {
-    let traffic = traffic_of(service);
     let mut causes: Vec<_> = outage.causes.iter().take(MAX_CAUSES).collect();
     causes.sort_by_cached_key(|cause| cause.start());
 
     let mut unnamed = UnnamedFaults::new(facts, true);
     let tell = |cause: &WaitCause| {
-        let finding = Finding::Outage(OutageFinding::Delayed {
-            faults: unnamed.take(&faults_behind(facts, cause)),
-            traffic: (!outage.is_idle).then(|| waiting_clients(waits, cause, traffic)),
-            cause: cause.clone(),
-        });
-        (cause.start(), finding)
+        let traffic = waiting_clients(waits, cause, traffic_of(service));
+        unnamed.tell(cause.clone(), (!outage.is_idle).then_some(traffic))
     };
     let past = causes.into_iter().map(tell).collect();
-    unnamed.insert_among(past, &key_faults(facts, service, outage), &[])
+    unnamed.insert_among(past, &key_faults(facts, service, outage))
 }
 
 /// Tells the chosen causes and the `elections` in time order, and last what is still blocked. `said`
@@ -370,7 +383,6 @@ pub(super) fn explain_delays(
 
     let mut past = elections;
     let mut lasting = Vec::new();
-    let mut broken = repair::faults_to_repair(facts, delays);
     let causes = choose(facts, delays, said, has_loss);
     let outages = reported_outages(delays, &causes);
     let reported = outages
@@ -378,6 +390,16 @@ pub(super) fn explain_delays(
         .flat_map(|(service, outage)| key_faults(facts, *service, outage));
     // The sentences of a loss say what a broker lacked, but not which fault began that.
     let mut key_faults: Vec<_> = reported.chain(faults_that_began_loss(facts)).collect();
+    key_faults.extend(repair::faults_to_repair(facts, delays));
+
+    for &(service, outage) in &outages {
+        if let Some(first) = superseded_cause(facts, outage) {
+            let traffic = waiting_clients(delays.waits, &first, traffic_of(service));
+            past.push(unnamed.tell(first, (!outage.is_idle).then_some(traffic)));
+            break;
+        }
+    }
+
     let partition = &facts.index.last().partition;
     let mut told = Vec::new();
     for chosen in causes {
@@ -389,7 +411,7 @@ pub(super) fn explain_delays(
                 let outage = service.availability.longest_outage?;
                 (chosen.is_outage && chosen.traffic != other).then_some(outage.start)
             };
-            broken.extend(faults);
+            key_faults.extend(faults);
             lasting.push(Finding::Outage(OutageFinding::StillBlocked {
                 writes: since(&delays.writes, Traffic::Reads),
                 reads: since(&delays.reads, Traffic::Writes),
@@ -397,29 +419,23 @@ pub(super) fn explain_delays(
                 cause: chosen.cause,
             }));
         } else {
-            let start = chosen.cause.start();
             let services = [&delays.writes, &delays.reads];
             let traffic = if services.iter().all(|it| has_stopped(it, &chosen.cause)) {
                 Traffic::Both
             } else {
                 waiting_clients(delays.waits, &chosen.cause, chosen.traffic)
             };
-            let finding = Finding::Outage(OutageFinding::Delayed {
-                faults: unnamed.take(&faults),
-                traffic: (!chosen.is_idle).then_some(traffic),
-                cause: chosen.cause,
-            });
-            past.push((start, finding));
+            past.push(unnamed.tell(chosen.cause, (!chosen.is_idle).then_some(traffic)));
         }
     }
 
     for (_, outage) in outages {
-        let named = [&told[..], &key_faults, &broken].concat();
+        let named = [&told[..], &key_faults].concat();
         key_faults.extend(faults_that_prolonged(facts, outage, &named));
     }
 
     past.sort_by_cached_key(|(at, _)| *at);
-    let mut findings = unnamed.insert_among(past, &key_faults, &broken);
+    let mut findings = unnamed.insert_among(past, &key_faults);
     findings.extend(lasting);
     findings
 }

@@ -11,10 +11,10 @@ use super::leader_changes::{
 use super::loss::{endangered_records_findings, lossless_election};
 use super::reason::outlook_finding;
 use super::record_problem::RecordProblem;
-use super::service::{Delays, ServiceDelays};
+use super::service::{Delays, ServiceDelays, causes_during};
 use super::timeouts::unnamed_timeout_findings;
 use super::{Answer, Data, Part, Period, initial_records, notes, repair};
-use crate::cause::WaitCause;
+use crate::cause::{WaitCause, superseded_cause};
 use crate::delay::{RecordWait, longest_wait_outside_outages};
 use crate::facts::{Facts, LONG_WAIT};
 use crate::finding::{Finding, NoteFinding, OutageFinding, OutcomeFinding};
@@ -116,7 +116,6 @@ fn problem_findings(
     findings.extend(failed_send_findings(facts, writes.outages));
     findings.extend(notes::controller_down_finding(facts, &findings));
     findings.extend(notes::unfinished_step_findings(facts));
-    findings.extend(initial_records::explain_wait(facts, reads));
     findings.extend(wait_findings(facts, writes, reads));
     findings.extend(
         repair::find(facts, delays).map(|it| Finding::Outage(OutageFinding::MustRecover(it))),
@@ -192,6 +191,7 @@ fn service_outage_findings(
             only_acks_all: service.part() == Part::Writes
                 && facts.has_weaker_ack_during(outage.period),
         }));
+        findings.extend(cause_findings(superseded_cause(facts, outage).as_slice()));
         findings.extend(cause_findings(&outage.causes));
     }
     findings
@@ -210,15 +210,18 @@ fn is_explained_by(outage: &ServiceOutage, others: &[ServiceOutage]) -> bool {
     })
 }
 
-/// Reports the producer's longest wait for an ack and the consumer's longest wait for a record.
-/// Ignores short waits, and waits that lie mostly within outages, because outages are reported
-/// separately.
+/// Reports the longest waits of an initial record, for an ack and for the consumer. Ignores short
+/// waits, and waits that lie mostly within outages, because outages are reported separately.
 fn wait_findings(
     facts: Facts<'_>,
     writes: &ServiceDelays<'_>,
     reads: &ServiceDelays<'_>,
 ) -> Vec<Finding> {
-    let mut findings = Vec::new();
+    let mut findings: Vec<_> = initial_records::wait_finding(facts).into_iter().collect();
+    if let [Finding::Outage(OutageFinding::InitialHidden { period, .. })] = findings[..] {
+        findings.extend(cause_findings(&causes_during(facts, reads.periods, period)));
+    }
+
     let ack = longest_wait_outside_outages(&writes.waits, &[writes.outages]);
     if let Some(ack) = ack {
         let causes = ack.causes(facts, writes.periods);
@@ -254,7 +257,7 @@ fn describe_wait(
 }
 
 /// One finding per cause, in time order.
-fn cause_findings(causes: &[WaitCause]) -> impl Iterator<Item = Finding> {
+fn cause_findings(causes: &[WaitCause]) -> impl Iterator<Item = Finding> + use<> {
     let mut causes = causes.to_vec();
     causes.sort_by_cached_key(WaitCause::start);
     causes

@@ -6,14 +6,9 @@ use highwater_core::kafka::record::Payload;
 use highwater_core::sim::impact::InitialWait;
 
 use super::Period;
-use super::service::ServiceDelays;
-use crate::cause::{WaitCause, causes_of, conclude};
 use crate::facts::{Facts, SHORTEST_STALL};
 use crate::finding::{Finding, OutageFinding};
-use crate::interval::within;
-use crate::outages::Service;
 use crate::trial::RelativeOutcome;
-use crate::waits::WaitPeriod;
 
 /// The longest wait of any initial record. Of equal ones, that of the highest offsets.
 pub(super) fn longest_wait(facts: Facts<'_>) -> Option<&InitialWait> {
@@ -21,11 +16,6 @@ pub(super) fn longest_wait(facts: Facts<'_>) -> Option<&InitialWait> {
     waits
         .filter(|wait| !facts.is_too_young_to_judge(Period::from(*wait)))
         .max_by_key(|wait| wait.hidden.length())
-}
-
-/// The causes of a `wait` of initial records. `periods` are those of reads.
-pub(super) fn causes(facts: Facts<'_>, periods: &[WaitPeriod], wait: Period) -> Vec<WaitCause> {
-    causes_of(facts, Service::Reads, within(periods, wait), wait, conclude)
 }
 
 /// Names the records that waited longest, with the preceding ones that waited about as long.
@@ -50,21 +40,6 @@ pub(super) fn wait_finding(facts: Facts<'_>) -> Option<Finding> {
         period,
         is_dropped: longest.is_dropped,
     }))
-}
-
-/// The [`wait_finding`] with its causes, for the full verdict.
-pub(super) fn explain_wait(facts: Facts<'_>, reads: &ServiceDelays<'_>) -> Vec<Finding> {
-    let Some(finding @ Finding::Outage(OutageFinding::InitialHidden { period, .. })) =
-        wait_finding(facts)
-    else {
-        return Vec::new();
-    };
-    let mut causes = causes(facts, reads.periods, period);
-    causes.sort_by_cached_key(WaitCause::start);
-    let causes = causes
-        .into_iter()
-        .map(|it| Finding::Outage(OutageFinding::Because(it)));
-    [finding].into_iter().chain(causes).collect()
 }
 
 /// Whether `log` has the first lost record of the start section: one at its offset, in an epoch

@@ -19,7 +19,7 @@ use super::Misdirection;
 use super::ack::Ack;
 use super::leader_changes::{kept_acknowledging_findings, was_acked_by_stale_leader};
 use crate::facts::Facts;
-use crate::finding::{CommitObstacle, Finding, LossFinding, Records};
+use crate::finding::{CommitObstacle, Finding, LossFinding, Records, Succession};
 use crate::index::ElectionKind;
 use crate::interval::Period;
 use crate::losses::{self, LossCauses, UnnamedLoss};
@@ -319,9 +319,10 @@ impl<'a> Losses<'a> {
                 records,
                 crashed,
                 successor: successor
-                    .filter(|next| !crashed && !next.is(ElectionKind::Unclean))
-                    .map(|next| next.leader),
-                hold: successor.and_then(|next| self.obstacle(group, next)),
+                    .filter(|next| !next.is(ElectionKind::Unclean))
+                    .map(|next| (next.leader, next.succession(self.facts)))
+                    .filter(|(_, how)| !crashed || *how != Succession::Failover),
+                hold: self.obstacle(group, successor),
             },
             LossCause::Uncommitted(next) => LossFinding::Uncommitted {
                 is_unconfirmed: records.iter().all(|record| {
@@ -329,11 +330,15 @@ impl<'a> Losses<'a> {
                         .is_unconfirmed(&self.facts.verdict.records[*record as usize - 1])
                 }),
                 records,
-                hold: self.obstacle(group, next),
+                successor: Some((next.leader, next.succession(self.facts)))
+                    .filter(|(_, how)| *how != Succession::Failover),
+                hold: self.obstacle(group, Some(next)),
             },
             LossCause::NoElectableCopy if let Some(found) = self.destruction(group.first) => found,
             LossCause::NoElectableCopy => LossFinding::NoElectableCopy {
+                records,
                 wiped: self.wiped_holder(group.first.record),
+                hold: self.obstacle(group, None),
             },
             LossCause::Takeover(takeover) => {
                 let append = group
@@ -348,17 +353,17 @@ impl<'a> Losses<'a> {
         vec![finding]
     }
 
-    /// What kept the group's records from being committed until `next` took over.
-    fn obstacle(&self, group: &LossGroup<'_>, next: Takeover) -> Option<CommitObstacle> {
+    /// What kept the group's records from being committed until `next` took over, or the run ended.
+    fn obstacle(&self, group: &LossGroup<'_>, next: Option<Takeover>) -> Option<CommitObstacle> {
+        let Facts { run, index, .. } = self.facts;
         let since = self.last_held_by_leader(group.first)?;
-        let events = &self.facts.run.events[since.0 as usize..next.event.0 as usize];
-        uncommitted::obstacle(
-            self.facts.index,
-            events,
-            &self.holdings,
-            &group.records,
-            next.leader,
-        )
+        let (end, successor) = match next {
+            Some(next) => (next.event.0 as usize, next.leader),
+            None if group.first.committed.is_some() => return None,
+            None => (run.events.len(), index.last().partition.isr.iter().next()?),
+        };
+        let events = &run.events[since.0 as usize..end];
+        uncommitted::obstacle(index, events, &self.holdings, &group.records, successor)
     }
 
     /// The damage that had destroyed every copy of `record` when it was lost.
@@ -409,7 +414,11 @@ impl<'a> Losses<'a> {
 
         match self.facts.final_cluster().acting_leader() {
             Some(leader) => vec![LossFinding::LeaderLacksInitial(leader.id)],
-            None => vec![LossFinding::NoElectableCopy { wiped: None }],
+            None => vec![LossFinding::NoElectableCopy {
+                records: Vec::new(),
+                wiped: None,
+                hold: None,
+            }],
         }
     }
 }

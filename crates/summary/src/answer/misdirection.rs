@@ -21,7 +21,9 @@ pub enum Misdirection {
 pub enum LeaderMove {
     /// The controller's periodic check elected the preferred leader.
     Rebalance,
-    /// An operator requested an election.
+    /// An operator requested the election of the preferred leader.
+    PreferredElection,
+    /// An operator requested another election.
     RequestedElection,
     Reassignment,
     Shutdown,
@@ -33,9 +35,10 @@ impl From<ChangeReason> for LeaderMove {
     fn from(reason: ChangeReason) -> LeaderMove {
         match reason {
             ChangeReason::LeaderRebalance => LeaderMove::Rebalance,
-            ChangeReason::PreferredElection
-            | ChangeReason::UncleanElection
-            | ChangeReason::NamedElection(_) => LeaderMove::RequestedElection,
+            ChangeReason::PreferredElection => LeaderMove::PreferredElection,
+            ChangeReason::UncleanElection | ChangeReason::NamedElection(_) => {
+                LeaderMove::RequestedElection
+            }
             // A leader's own ISR change replaces it only by completing a reassignment.
             ChangeReason::Reassignment
             | ChangeReason::ReassignmentCancelled

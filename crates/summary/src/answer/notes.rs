@@ -2,7 +2,7 @@
 
 use highwater_core::kafka::cause::{Quantity, Value};
 use highwater_core::kafka::event::{ChangeReason, EventKind, QueryAnswer};
-use highwater_core::kafka::ids::BrokerSet;
+use highwater_core::kafka::ids::{BrokerId, BrokerSet};
 use highwater_core::kafka::settings::{Acks, FetchMode, IsrMode, OffsetReset};
 use highwater_core::scenario::Action;
 
@@ -11,8 +11,9 @@ use super::leader_changes::handover_finding;
 use super::loss::has_lost_committed_records;
 use crate::consumer_reset::ConsumerReset;
 use crate::exit::BrokerExit;
-use crate::facts::{Facts, NOTICEABLE};
+use crate::facts::{Facts, LONG_WAIT, NOTICEABLE};
 use crate::finding::{Finding, NoteFinding, OutageFinding, OutcomeFinding, RecordFinding};
+use crate::timeout::Timeout;
 
 /// Returns informational findings. A run without problems (`uneventful`) also gets details such as
 /// its latency.
@@ -217,14 +218,17 @@ pub fn controller_down_finding(facts: Facts<'_>, said: &[Finding]) -> Option<Fin
     })
 }
 
-/// Reports the shutdowns, restarts and reassignment that have not taken effect when the run ends.
+/// Reports the restarts and the reassignment that have not taken effect when the run ends, and the
+/// shutdowns that were blocked for long or still are.
 pub fn unfinished_step_findings(facts: Facts<'_>) -> Vec<Finding> {
-    let status = facts.index.last();
-    let running: BrokerSet = status
-        .stopping
-        .iter()
-        .filter(|id| status.is_shutdown_blocked(*id))
-        .collect();
+    let is_held_up = |id: &BrokerId| {
+        let spans = facts
+            .index
+            .spans(|it| it.is_shutdown_blocked(*id).then_some(()));
+        spans.iter().any(|span| span.length() >= LONG_WAIT)
+    };
+    let brokers = facts.settings().brokers.iter().copied();
+    let running: BrokerSet = brokers.filter(is_held_up).collect();
 
     let mut findings = ignored_start_findings(facts);
     findings.extend(exit_findings(facts));
@@ -235,7 +239,7 @@ pub fn unfinished_step_findings(facts: Facts<'_>) -> Vec<Finding> {
     findings
 }
 
-/// Reports the brokers that exited and were not started again.
+/// Reports the brokers that exited and were not started again, by their reason.
 fn exit_findings(facts: Facts<'_>) -> Vec<Finding> {
     let mut exits: Vec<BrokerExit> = Vec::new();
     for event in &facts.run.events {
@@ -246,10 +250,13 @@ fn exit_findings(facts: Facts<'_>) -> Vec<Finding> {
             exits.retain(|earlier| earlier.broker != broker);
         }
     }
-    exits
-        .into_iter()
-        .map(|it| Finding::Outage(OutageFinding::Exited(it)))
-        .collect()
+    let finding = |alike: &[BrokerExit]| OutageFinding::Exited {
+        brokers: alike.iter().map(|it| it.broker).collect(),
+        reason: alike[0].reason,
+        session: Timeout::session_timeout(facts.settings()),
+    };
+    let groups = exits.chunk_by(|a, b| a.reason == b.reason);
+    groups.map(finding).map(Finding::Outage).collect()
 }
 
 /// Reports a reassignment that has not completed, with the brokers that it waits for.

@@ -4,7 +4,6 @@ use std::cmp::Reverse;
 
 use highwater_core::kafka::cause::Quantity;
 use highwater_core::kafka::event::EventKind;
-use highwater_core::kafka::ids::Millis;
 use highwater_core::kafka::settings::Acks;
 
 use super::copies::WeakestAck;
@@ -75,17 +74,13 @@ pub(super) fn choose_reasons(
     reasons.extend(notes::read_again_finding(facts));
 
     let failures = main_failure_findings(facts, delays.writes.outages, &reasons);
-    if matches!(
-        reasons[..],
-        [] | [Finding::Outage(OutageFinding::Faults(_))]
-    ) && failures.is_empty()
-    {
+    if !has_loss {
         let kept = kept_acknowledging_findings(facts, &|_| true);
         reasons.extend(kept.into_iter().map(Finding::Loss));
-        if reasons.is_empty() {
-            reasons.extend(notes::finished_reassignment_finding(facts));
-            reasons.extend(fallback_reasons(facts, weakest));
-        }
+    }
+    if reasons.is_empty() && failures.is_empty() {
+        reasons.extend(notes::finished_reassignment_finding(facts));
+        reasons.extend(fallback_reasons(facts, weakest));
     }
     reasons.extend(outlook_finding(facts, delays));
     reasons.extend(
@@ -128,10 +123,14 @@ pub(super) fn main_reasons(reasons: &[Finding], problem: Option<&RecordProblem>)
     };
     let has_lasting = reasons.iter().any(is_lasting);
     main.sort_by_cached_key(|index| match &reasons[*index] {
-        finding if is_lasting(finding) => (0, Reverse(Millis(0))),
-        Finding::Outage(OutageFinding::Faults(_)) if has_lasting => (1, Reverse(Millis(0))),
-        Finding::Outage(OutageFinding::Delayed { cause, .. }) => (2, Reverse(cause.duration())),
-        _ => (3, Reverse(Millis(0))),
+        finding if is_lasting(finding) => (0, None),
+        Finding::Outage(OutageFinding::Exited { .. }) if has_lasting => (1, None),
+        Finding::Loss(LossFinding::KeptAcknowledging { .. }) if has_lasting => (1, None),
+        Finding::Outage(OutageFinding::Faults(_)) if has_lasting => (2, None),
+        Finding::Outage(OutageFinding::Delayed { cause, .. }) => {
+            (3, Some(Reverse(cause.duration())))
+        }
+        _ => (4, None),
     });
     main
 }

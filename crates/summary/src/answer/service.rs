@@ -135,6 +135,15 @@ pub(super) fn outage_ahead_finding(writes: Availability, reads: Availability) ->
     }))
 }
 
+/// The causes of a `wait` of the consumer, whose `periods` are given.
+pub(super) fn causes_during(
+    facts: Facts<'_>,
+    periods: &[WaitPeriod],
+    wait: Period,
+) -> Vec<WaitCause> {
+    causes_of(facts, Service::Reads, within(periods, wait), wait, conclude)
+}
+
 /// The delays of both clients.
 pub(super) struct Delays<'a> {
     pub writes: ServiceDelays<'a>,
@@ -215,7 +224,7 @@ impl<'a> ServiceDelays<'a> {
             .wait_longer_than_outage()
             .map(|period| match wait {
                 Some(wait) => (period, wait.causes(facts, periods)),
-                None => (period, initial_records::causes(facts, periods, period)),
+                None => (period, causes_during(facts, periods, period)),
             });
         let causes = outage
             .map(|outage| &outage.causes)
@@ -240,13 +249,13 @@ impl<'a> ServiceDelays<'a> {
     pub fn explaining(mut self, facts: Facts<'_>, wait: Option<Period>) -> Self {
         let shown = self.availability.with_longest_wait(wait);
         if wait.is_some() && shown.longest_wait == wait {
-            self.longer_wait = shown.wait_longer_than_outage().map(|wait| {
-                let periods = within(self.periods, wait);
-                (
-                    wait,
-                    causes_of(facts, Service::Reads, periods, wait, conclude),
-                )
-            });
+            // An outage accounts for a slightly longer wait only if they coincide.
+            let is_apart = |wait: &Period| {
+                let outage = shown.longest_outage;
+                outage.is_some_and(|it| it.length() < wait.length() && it.overlap(*wait).0 == 0)
+            };
+            let wait = shown.wait_longer_than_outage().or(wait.filter(is_apart));
+            self.longer_wait = wait.map(|it| (it, causes_during(facts, self.periods, it)));
         }
         self
     }

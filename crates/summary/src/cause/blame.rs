@@ -10,7 +10,7 @@ use highwater_core::kafka::message::Node;
 use super::{WaitCause, WaitReason};
 use crate::facts::{Facts, LONG_WAIT, NOTICEABLE, is_missing};
 use crate::index::{ClusterStatus, Fault, FaultKind};
-use crate::interval::{Interval, Period, total_length, within};
+use crate::interval::{FOREVER, Interval, Period, total_length, within};
 use crate::outages::{Service, ServiceOutage};
 use crate::waits::WaitPeriod;
 
@@ -107,6 +107,20 @@ pub fn faults_that_began<'a>(
     let others = earlier.filter(|it| is_recent(it) && Some(it.start) != latest);
     faults.extend(others.filter(|it| exposes(it) || is_behind(it, &outage.periods)));
     faults
+}
+
+/// The first cause of an `outage` that outlasts the run, if its last one blames other brokers.
+pub fn superseded_cause(facts: Facts<'_>, outage: &ServiceOutage) -> Option<WaitCause> {
+    let last = outage.causes.first().filter(|it| it.end() == FOREVER)?;
+    let period = outage.periods.iter().find(|it| it.length() >= LONG_WAIT)?;
+    let first = WaitCause {
+        periods: vec![period.clone()],
+        ..period.by.clone().into()
+    };
+
+    let [earlier, later] = [&first, last].map(|it| it.cause.blamed_brokers());
+    let is_superseded = !later.is_empty() && earlier.minus(&later) == earlier;
+    (is_superseded && !faults_behind(facts, &first).is_empty()).then_some(first)
 }
 
 /// The faults behind each period of `outage` that lasted a second, and that none of the `named`

@@ -5,7 +5,7 @@ use std::ops::Range;
 use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis, Offset};
 
 use super::Records;
-use crate::answer::Misdirection;
+use crate::answer::{LeaderMove, Misdirection};
 use crate::cause::Exclusion;
 use crate::start_gap::StartGap;
 
@@ -17,8 +17,8 @@ pub enum LossFinding {
     EarlyAck {
         records: Records,
         crashed: bool,
-        /// The broker that took over without them, unless a crash or an unclean election says so.
-        successor: Option<BrokerId>,
+        /// `None` if a crash or an unclean election says enough about the takeover.
+        successor: Option<(BrokerId, Succession)>,
         hold: Option<CommitObstacle>,
     },
     /// These `acks=0` records, the first of them sent at this time, were never appended.
@@ -59,6 +59,8 @@ pub enum LossFinding {
         records: Records,
         /// Whether they were all sent with `acks=0`.
         is_unconfirmed: bool,
+        /// `None` after an ordinary failover.
+        successor: Option<(BrokerId, Succession)>,
         hold: Option<CommitObstacle>,
     },
     /// A broker had these records at the election that lost them, but could not win.
@@ -81,7 +83,11 @@ pub enum LossFinding {
     JoinedAtStaleHw(BrokerId),
     /// The partition has no working leader, and no replica that can be elected has the lost
     /// records. The `wiped` broker lost them with its disk.
-    NoElectableCopy { wiped: Option<BrokerId> },
+    NoElectableCopy {
+        records: Records,
+        wiped: Option<BrokerId>,
+        hold: Option<CommitObstacle>,
+    },
     /// The final leader lacks records of the script's `start` section, although no leader took over
     /// with too short a log. For example, the logs differed from the start.
     LeaderLacksInitial(BrokerId),
@@ -101,6 +107,15 @@ pub enum LossFinding {
         broker: BrokerId,
         is_unclean_off: bool,
     },
+}
+
+/// Why a broker that lacked records became the leader.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Succession {
+    Failover,
+    Planned(LeaderMove),
+    /// It replaced a failed leader while it was stalled, because it was still in the ISR.
+    Stalled,
 }
 
 /// What kept a lost record from being committed.

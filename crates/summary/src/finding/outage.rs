@@ -9,7 +9,7 @@ use highwater_core::sim::impact::Blocker;
 use crate::answer::Part;
 use crate::cause::WaitCause;
 use crate::client_delay::ClientDelay;
-use crate::exit::BrokerExit;
+use crate::exit::ExitReason;
 use crate::index::Fault;
 use crate::interval::Period;
 use crate::outages::Service;
@@ -82,10 +82,14 @@ pub enum OutageFinding {
     /// them stopped.
     WritesStayBlocked(Blocker),
     MustRecover(Repair),
-    /// These brokers still run, because their controlled shutdown reaches no controller.
+    /// These brokers kept running, because their controlled shutdown reached no controller.
     ShutdownBlocked(BrokerSet),
-    /// A broker exited, and has not started since.
-    Exited(BrokerExit),
+    /// These brokers exited, and have not started since.
+    Exited {
+        brokers: BrokerSet,
+        reason: ExitReason,
+        session: Timeout,
+    },
     /// A `start` step did nothing, because its broker was still shutting down.
     StartIgnored {
         broker: BrokerId,

@@ -9,7 +9,7 @@ use super::release::{self, is_upgrade};
 use super::{Problem, Remedy, Safeguard, reassignment};
 use crate::setting_names::{ACKS, MIN_ISR, REPLICATION_FACTOR, REQUEST_TIMEOUT, UNCLEAN};
 use crate::trial::{AnalyzedRun, SettingsChange, config_steps};
-use crate::{FailureFinding, Finding, SendLimit};
+use crate::{FailureFinding, Fault, Finding, SendLimit};
 
 /// The most replicas that a remedy adds.
 const MAX_ADDED_REPLICAS: usize = 3;
@@ -257,7 +257,7 @@ fn more_replicas(original: AnalyzedRun<'_>, problem: &Problem) -> Measure {
         }
         _ => false,
     };
-    if !can_help {
+    if !can_help || fails_every_broker(original) {
         return Vec::new();
     }
 
@@ -266,6 +266,22 @@ fn more_replicas(original: AnalyzedRun<'_>, problem: &Problem) -> Measure {
         .take(MAX_ADDED_REPLICAS)
         .map(|factor| reassignment(script, factor, None))
         .collect()
+}
+
+/// Whether several brokers, and all of the cluster, fail at once. An added one would be spared only
+/// because the script does not know it.
+fn fails_every_broker(original: AnalyzedRun<'_>) -> bool {
+    let brokers = &original.script.settings().brokers;
+    let faults = &original.summary.index.faults;
+    let fails =
+        |id, fault| matches!(fault, Fault::Broker(it, kind) if it == id && kind.peer().is_none());
+    let mut instants = faults.chunk_by(|a, b| a.start == b.start);
+    brokers.len() > 1
+        && instants.any(|all| {
+            brokers
+                .iter()
+                .all(|id| all.iter().any(|it| fails(*id, it.by)))
+        })
 }
 
 /// The weaker settings that can end an outage, or free the HW, at the risk of a loss. `acks=0` is not

@@ -147,13 +147,12 @@ impl History<'_> {
             })
     }
 
-    /// Whether the run ends with a broker that was told to stop, still runs, and has no controller.
-    pub fn awaits_shutdown(&self, id: BrokerId) -> bool {
-        let end = self.end();
-        let is_unheard = self.was_controller_down(end)
-            || self.was_unresponsive(id, end)
-            || self.was_link_blocked(Node::Controller, id, end);
-        self.was_told_to_stop(id, end) && !self.was_down_at(id, end) && is_unheard
+    /// Whether, before `next`, a broker was told to stop, still runs, and has no controller.
+    pub fn awaits_shutdown(&self, id: BrokerId, next: EventId) -> bool {
+        let is_unheard = self.was_controller_down(next)
+            || self.was_unresponsive(id, next)
+            || self.was_link_blocked(Node::Controller, id, next);
+        self.was_told_to_stop(id, next) && !self.was_down_at(id, next) && is_unheard
     }
 
     /// Whether, after the stated damage, no log had an appended record at a takeover or at the end.

@@ -4,14 +4,15 @@
 
 use highwater_core::kafka::cause::Rule;
 use highwater_core::kafka::event::{ChangeReason, Election, Event, EventKind, Stop};
+use highwater_core::kafka::ids::BrokerId;
 use highwater_core::kafka::message::Node;
 use highwater_core::kafka::rules::Truncation;
 use highwater_core::kafka::settings::Acks;
 use highwater_core::scenario::Action;
-use highwater_summary::answer::{Data, Period};
+use highwater_summary::answer::{Data, LeaderMove, Period};
 use highwater_summary::{
     BrokerExit, ExitReason, FailureFinding, Finding, LossFinding, NoteFinding, OutageFinding,
-    OutcomeFinding, RecordFinding, WaitReason,
+    OutcomeFinding, RecordFinding, Succession, WaitReason,
 };
 
 use super::elections::{Damage, is_eligible};
@@ -75,7 +76,7 @@ fn supports_loss(history: &History<'_>, finding: &LossFinding) -> bool {
             history
                 .acks_of(record)
                 .any(|ack| ack.acks == Acks::Leader && (!crashed || history.crashed_after(ack)))
-                && successor.is_none_or(|broker| history.took_over_without(broker, record))
+                && successor.is_none_or(|it| succeeded_without(history, it, record))
                 && hold.as_ref().is_none_or(|hold| {
                     !history.was_committed(record) && history.was_held_by(records[0], record, hold)
                 })
@@ -155,11 +156,13 @@ fn supports_loss(history: &History<'_>, finding: &LossFinding) -> bool {
         LossFinding::Uncommitted {
             records,
             is_unconfirmed: uses_acks_zero,
+            successor,
             hold,
         } => each(records, |record| {
             (!uses_acks_zero || history.is_unconfirmed(record))
                 && !history.was_committed(record)
                 && history.later_leader_lacked(record)
+                && successor.is_none_or(|it| succeeded_without(history, it, record))
                 && hold
                     .as_ref()
                     .is_none_or(|hold| history.was_held_by(records[0], record, hold))
@@ -186,13 +189,24 @@ fn supports_loss(history: &History<'_>, finding: &LossFinding) -> bool {
         }
         LossFinding::NoCopyLeft { wiped, unflushed } => history.lost_every_copy(wiped, unflushed),
         LossFinding::LeaderLacked(broker) => history.led_without_committed_record(*broker),
-        LossFinding::NoElectableCopy { wiped } => {
+        LossFinding::NoElectableCopy {
+            records,
+            wiped,
+            hold,
+        } => {
             // Initial records have no events to trace.
             let is_gone =
                 |record| history.is_appended(record) && !history.has_electable_copy(record);
             history.final_leader().is_none()
                 && (history.run.scenario.start.is_some() || history.records().any(is_gone))
                 && wiped.is_none_or(|broker| history.lost_record_with_disk(broker))
+                && records.iter().all(|&record| {
+                    is_gone(record)
+                        && hold.as_ref().is_none_or(|hold| {
+                            !history.was_committed(record)
+                                && history.was_held_by(records[0], record, hold)
+                        })
+                })
         }
         LossFinding::LeaderLacksInitial(broker) => {
             history.final_leader() == Some(*broker) && history.run.scenario.start.is_some()
@@ -212,6 +226,26 @@ fn supports_loss(history: &History<'_>, finding: &LossFinding) -> bool {
         }),
         LossFinding::StartedWithout(gap) => start_section::lacks_committed(history.run, gap),
     }
+}
+
+/// Whether `broker` took over without `record`, after an election of the stated kind.
+fn succeeded_without(
+    history: &History<'_>,
+    (broker, how): (BrokerId, Succession),
+    record: u64,
+) -> bool {
+    let mut from_isr = history
+        .elections_of(broker)
+        .filter(|it| it.election == Election::FromIsr);
+    let was_elected = match how {
+        Succession::Failover => true,
+        Succession::Planned(stated) => {
+            stated != LeaderMove::Failover
+                && from_isr.any(|it| LeaderMove::from(it.reason) == stated)
+        }
+        Succession::Stalled => from_isr.any(|it| history.was_paused(broker, it.event.id)),
+    };
+    was_elected && history.took_over_without(broker, record)
 }
 
 fn supports_record(history: &History<'_>, finding: &RecordFinding) -> Option<bool> {
@@ -309,9 +343,28 @@ fn supports_outage(
             .all(|broker| history.was_cut_off_from_replaced_leader(broker)),
         OutageFinding::MustRecover(repair) => history.must_recover(repair),
         OutageFinding::ShutdownBlocked(brokers) => {
-            brokers.iter().all(|id| history.awaits_shutdown(id))
+            let points = || {
+                history
+                    .run
+                    .events
+                    .iter()
+                    .map(|it| it.id)
+                    .chain([history.end()])
+            };
+            brokers
+                .iter()
+                .all(|id| points().any(|next| history.awaits_shutdown(id, next)))
         }
-        OutageFinding::Exited(exit) => has_exited(history, *exit),
+        &OutageFinding::Exited {
+            ref brokers,
+            reason,
+            session,
+        } => {
+            session.value == history.run.scenario.settings.session_timeout
+                && brokers
+                    .iter()
+                    .all(|broker| has_exited(history, BrokerExit { broker, reason }))
+        }
         &OutageFinding::StartIgnored { broker, at } => {
             let events = &history.run.events;
             let step = events.iter().rposition(|event| event.at == at && matches!(history.action_of(event), Some(Action::Start { broker: id, .. }) if *id == broker));

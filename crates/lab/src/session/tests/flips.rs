@@ -227,7 +227,7 @@ fn the_result_is_the_worst_tile_or_the_one_that_a_flip_changed() {
         m1 duplicated | Writes and reads: never stopped | The producer resent a write that was already in the log, and without enable.idempotence the leader cannot recognize a retry.
         No loss up to now | Writes and reads: running | With acks=1, the leader acknowledges a write without waiting for any follower.
         Writes: stopped for 4 s | Reads: nothing new for 8 s | Writes and reads wait for a new leader, because broker 1 is down. The controller notices only when the broker's session expires (broker.session.timeout.ms).
-        7 records lost | Writes and reads: running | With acks=1, the old leader acknowledged m8–m14 without waiting for its followers, then crashed. Those records were never committed, because broker 2 had not fetched them.
+        7 records lost | Writes and reads: running | With acks=1, the old leader acknowledged m8–m14 without waiting for its followers, then crashed. Broker 2 had stalled, but was still in the ISR, so it was elected without them.
         m2 lost after its ack | Nothing lost | With ELR on, broker 3 stayed eligible after it left the ISR, and was elected. Nothing is lost.
         Data: unknown (the script has errors)
     "#]].assert_eq(&answers);

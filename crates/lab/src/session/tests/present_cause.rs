@@ -146,7 +146,8 @@ const LINES: &[(&str, &str, u64, &str)] = &[
         "acks=1",
         "at 3.5s pause-fetch 2 / at 8.2s kill 1",
         80_000,
-        "With acks=1, the old leader acknowledged m8–m16 without waiting for its followers, then crashed. \
+        "With acks=1, the old leader acknowledged m8–m16 without waiting for its followers, then \
+         crashed. Broker 2 had stalled, but was still in the ISR, so it was elected without them. \
          Those records were never committed, because broker 2 had not fetched them.",
     ),
 ];

@@ -300,7 +300,7 @@ fn the_cause_names_an_impossible_start_and_an_exit() {
         ),
         (
             "set_version=0.10~.kill_1~.start_1",
-            "Broker 1 exited, because it restarted before its old session had expired.",
+            "Broker 1 exited, because a restart must wait until the old session has expired",
         ),
     ] {
         let session = Session::from_link(&format!("?script={script}&v=1"));

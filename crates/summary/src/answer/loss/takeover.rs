@@ -11,7 +11,7 @@ use super::holdings::Holdings;
 use super::was_replaced;
 use crate::cause::Exclusion;
 use crate::facts::Facts;
-use crate::finding::{LossFinding, Records};
+use crate::finding::{LossFinding, Records, Succession};
 use crate::index::{Election, ElectionKind};
 
 #[derive(Clone, Copy, PartialEq)]
@@ -54,6 +54,22 @@ impl Takeover {
     /// Whether the leader won an election of this kind.
     pub fn is(self, kind: ElectionKind) -> bool {
         self.election.is_some_and(|election| election.kind == kind)
+    }
+
+    pub fn succession(self, facts: Facts<'_>) -> Succession {
+        let Some(election) = self.election else {
+            return Succession::Failover;
+        };
+        let status = facts.index.status_after_events(election.event.0);
+        match (election.kind, &facts.event(election.event).kind) {
+            (ElectionKind::Handover, EventKind::PartitionChanged { reason, .. }) => {
+                Succession::Planned((*reason).into())
+            }
+            (ElectionKind::FromIsr, _) if status.paused.contains(self.leader) => {
+                Succession::Stalled
+            }
+            _ => Succession::Failover,
+        }
     }
 
     /// Finds why the leader lacks `records`, the first of which was at `offset` from the event
