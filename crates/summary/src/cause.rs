@@ -28,6 +28,7 @@ pub(crate) use blame::{
     faults_behind, faults_that_began, faults_that_began_loss, faults_that_excluded,
     faults_that_prolonged, lasting_faults_of, superseded_cause,
 };
+pub(crate) use clients::consumer_exception;
 pub use eligibility::{Candidacy, Exclusion, ExclusionReason};
 pub(crate) use leader::{electable, expired_session, session_timeout};
 pub(crate) use ranking::{causes_of, is_major_part};

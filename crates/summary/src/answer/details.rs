@@ -13,7 +13,7 @@ use super::reason::outlook_finding;
 use super::record_problem::RecordProblem;
 use super::service::{Delays, ServiceDelays, causes_during};
 use super::timeouts::unnamed_timeout_findings;
-use super::{Answer, Data, Part, Period, initial_records, notes, repair};
+use super::{Answer, Data, Period, initial_records, notes, repair};
 use crate::cause::{WaitCause, superseded_cause};
 use crate::delay::{RecordWait, longest_wait_outside_outages};
 use crate::facts::{Facts, LONG_WAIT};
@@ -184,11 +184,11 @@ fn service_outage_findings(
         }
 
         findings.push(Finding::Outage(OutageFinding::Outage {
-            part: service.part(),
+            part: service.kind.into(),
             period: outage.period,
             is_idle: outage.is_idle,
             is_longest,
-            only_acks_all: service.part() == Part::Writes
+            only_acks_all: service.kind == Service::Writes
                 && facts.has_weaker_ack_during(outage.period),
         }));
         findings.extend(cause_findings(superseded_cause(facts, outage).as_slice()));
@@ -224,35 +224,28 @@ fn wait_findings(
 
     let ack = longest_wait_outside_outages(&writes.waits, &[writes.outages]);
     if let Some(ack) = ack {
-        let causes = ack.causes(facts, writes.periods);
-        findings.extend(describe_wait(facts, Part::Writes, ack, &causes));
+        findings.extend(describe_wait(facts, writes, ack));
     }
 
     // With acks=all one stall delays both clients, so skip a wait that mostly overlaps the ack's.
     if let Some(read) = longest_wait_outside_outages(&reads.waits, &[writes.outages, reads.outages])
         && ack.is_none_or(|ack| read.period.overlap(ack.period).0 <= read.period.length().0 / 2)
     {
-        let causes = read.causes(facts, reads.periods);
-        findings.extend(describe_wait(facts, Part::Reads, read, &causes));
+        findings.extend(describe_wait(facts, reads, read));
     }
     findings
 }
 
-fn describe_wait(
-    facts: Facts<'_>,
-    part: Part,
-    wait: RecordWait<'_>,
-    causes: &[WaitCause],
-) -> Vec<Finding> {
+fn describe_wait(facts: Facts<'_>, of: &ServiceDelays<'_>, wait: RecordWait<'_>) -> Vec<Finding> {
     let mut findings = vec![Finding::Outage(OutageFinding::Waited {
-        part,
+        part: of.kind.into(),
         record: wait.record,
         period: wait.period,
     })];
     if wait.is_due_to_no_batching(facts) {
         findings.push(Finding::Outage(OutageFinding::Unbatched));
     }
-    findings.extend(cause_findings(causes));
+    findings.extend(cause_findings(&wait.causes(facts, of.periods)));
     findings
 }
 

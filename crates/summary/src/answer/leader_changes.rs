@@ -1,6 +1,5 @@
 //! Distinguishes planned leader changes from those that a failure forced.
 
-use highwater_core::kafka::event::{Event, EventKind};
 use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis};
 use highwater_core::kafka::message::Node;
 use highwater_core::sim::RecordVerdict;
@@ -9,7 +8,7 @@ use highwater_core::sim::impact::{Blocker, Outage};
 use super::ack::Ack;
 use crate::facts::{Facts, NOTICEABLE};
 use crate::finding::{Finding, LossFinding, NoteFinding, OutageFinding};
-use crate::index::{ClusterStatus, Election, ElectionKind, ReplicaRole};
+use crate::index::{ClusterStatus, Election, ElectionKind, PartitionChange, ReplicaRole};
 use crate::timeout::Timeout;
 
 /// Whether the outage was only a wait, shorter than [`NOTICEABLE`], for the new leader to learn of
@@ -21,31 +20,17 @@ fn is_brief_leader_change(outage: &Outage) -> bool {
     matches!(hold.by, Blocker::LeaderChange(_)) && hold.length() < NOTICEABLE
 }
 
-/// The events of the millisecond in which an outage began.
-fn events_at_outage_start<'a>(facts: Facts<'a>, outage: &Outage) -> &'a [Event] {
-    let events = &facts.run.events;
-    let later = &events[events.partition_point(|event| event.at < outage.wait.start)..];
-    &later[..later.partition_point(|event| event.at == outage.wait.start)]
-}
-
-fn leader_expired_at_outage_start(facts: Facts<'_>, outage: &Outage) -> Option<BrokerId> {
-    let just_before = outage.wait.start.since(Millis(1));
-    let leader = facts.partition_at(just_before).leader?;
-    let expired = EventKind::BrokerFenced {
-        broker: leader,
-        session_expired: true,
-    };
-    events_at_outage_start(facts, outage)
-        .iter()
-        .any(|event| event.kind == expired)
-        .then_some(leader)
+/// The partition's changes in the millisecond in which an outage began.
+fn changes_at_start<'a>(facts: Facts<'a>, outage: &Outage) -> &'a [PartitionChange] {
+    let changes = facts.index.partition_changes();
+    let later = &changes[changes.partition_point(|it| it.at < outage.wait.start)..];
+    &later[..later.partition_point(|it| it.at == outage.wait.start)]
 }
 
 /// Whether an outage counts as a planned leader change: a brief one, in which a clean election
 /// replaced a leader that had not failed.
 pub fn is_handover(facts: Facts<'_>, outage: &Outage) -> bool {
-    let events = events_at_outage_start(facts, outage);
-    let changes = facts.index.partition_changes_in(events).iter();
+    let changes = changes_at_start(facts, outage).iter();
     let mut moves = changes.filter(|change| change.changes_leader()).peekable();
     let is_clean = |election: Election| !election.kind.is_unclean();
 
@@ -57,16 +42,15 @@ pub fn is_handover(facts: Facts<'_>, outage: &Outage) -> bool {
 /// Reports the first leader that was replaced on session expiry while still serving clients, so the
 /// outage was brief. A second finding lists any ISR members that were cut off from this leader.
 pub fn leader_lost_contact_findings(facts: Facts<'_>) -> Option<Vec<Finding>> {
-    let mut brief = facts
+    let brief = facts
         .impact
         .outages
         .iter()
         .filter(|outage| is_brief_leader_change(outage));
-    let (broker, at) = brief.find_map(|outage| {
-        Some((
-            leader_expired_at_outage_start(facts, outage)?,
-            outage.wait.start,
-        ))
+    let mut changes = brief.flat_map(|outage| changes_at_start(facts, outage));
+    let (broker, at) = changes.find_map(|it| {
+        let expired = it.expired_session()?;
+        (it.before.leader == Some(expired)).then_some((expired, it.at))
     })?;
 
     let status = facts.index.at(at);

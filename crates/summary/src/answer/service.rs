@@ -4,7 +4,7 @@ use highwater_core::kafka::ids::{BrokerId, Millis};
 use highwater_core::sim::Recovery;
 use highwater_core::sim::impact::Blocker;
 
-use super::{Part, initial_records};
+use super::initial_records;
 use crate::cause::{WaitCause, causes_of, conclude};
 use crate::delay::{self, RecordWait};
 use crate::facts::{Facts, LONG_WAIT, SHORTEST_STALL};
@@ -238,11 +238,6 @@ impl<'a> ServiceDelays<'a> {
             periods,
             longer_wait,
         }
-    }
-
-    /// The part of the answer that reports these delays.
-    pub fn part(&self) -> Part {
-        self.kind.into()
     }
 
     /// Explains the longest `wait` that Reads shows, in place of the longest one from an append.

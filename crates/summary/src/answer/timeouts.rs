@@ -5,6 +5,7 @@ use highwater_core::kafka::cause::Rule;
 use highwater_core::kafka::event::{Event, EventKind};
 use highwater_core::kafka::ids::Millis;
 
+use super::failures::expired_request_timeout;
 use super::service::ServiceDelays;
 use crate::cause::{expired_session, session_timeout};
 use crate::facts::{Facts, LONG_WAIT};
@@ -77,11 +78,7 @@ fn timeout_behind(facts: Facts<'_>, event: &Event, outage: &WaitPeriod) -> Optio
             let leads = facts.partition_at(event.at).leader == Some(*leader);
             leads.then(|| Timeout::replica_lag_time(facts.settings()))
         }
-        // A `produce` step can override the setting.
-        (EventKind::ProduceAnswered { send, .. }, Rule::ProducerRequestTimeout) => {
-            let timeout = Timeout::request_timeout(facts.settings());
-            (facts.calls()[send.0 as usize].timeout == timeout.value).then_some(timeout)
-        }
+        (_, Rule::ProducerRequestTimeout) => expired_request_timeout(facts, event),
         (_, Rule::ConsumerRequestTimeout) => {
             Some(Timeout::consumer_request_timeout(facts.settings()))
         }

@@ -193,7 +193,10 @@ pub fn faults_that_began_loss<'a>(facts: Facts<'a>) -> Vec<&'a Interval<Fault>> 
 
     let is_obstacle = |fault: &&Interval<Fault>| {
         let stops = |id, task| prevents(facts, fault, id, task, status);
-        let stops_leader = match peer_of(fault.by) {
+        let Fault::Broker(_, kind) = fault.by else {
+            return false;
+        };
+        let stops_leader = match kind.peer() {
             // The leader's link to a replica outside the ISR does not matter.
             Some(Node::Broker(_)) => false,
             Some(_) => misses_leader_change(facts, fault, facts.index.at(fault.end_or_forever())),
@@ -467,11 +470,4 @@ fn misses_leader_change(facts: Facts<'_>, fault: &Interval<Fault>, status: &Clus
     let known = events.partition_point(|it| it.at < informed_until);
     let before = facts.index.status_after_events(known as u32);
     before.partition.leader_epoch != status.partition.leader_epoch
-}
-
-fn peer_of(fault: Fault) -> Option<Node> {
-    match fault {
-        Fault::Broker(_, kind) => kind.peer(),
-        Fault::ControllerDown => None,
-    }
 }

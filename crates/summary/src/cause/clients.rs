@@ -15,16 +15,7 @@ use crate::waits::WaitPeriod;
 
 /// Why the consumer gets nothing from `broker` at time `at`.
 pub fn missing_response_reason(facts: Facts<'_>, broker: BrokerId, at: Millis) -> WaitReason {
-    let earlier = facts.events_until(at);
-    let progress = earlier.iter().rfind(|event| {
-        matches!(
-            event.kind,
-            EventKind::ConsumerStopped { .. }
-                | EventKind::ConsumerMoved { .. }
-                | EventKind::Consumed { .. }
-        )
-    });
-    if let Some(exception) = progress.and_then(consumer_exception) {
+    if let Some(exception) = consumer_exception(facts.events_until(at)) {
         return exception;
     }
 
@@ -74,14 +65,16 @@ pub(super) fn last_redirect(facts: Facts<'_>, at: Millis) -> Option<(BrokerId, M
     })
 }
 
-fn consumer_exception(event: &Event) -> Option<WaitReason> {
-    let EventKind::ConsumerStopped {
-        position,
-        truncated,
-    } = event.kind
-    else {
-        return None;
-    };
+/// The exception that has stopped the consumer after `events`, if it has not gone on since.
+pub fn consumer_exception(events: &[Event]) -> Option<WaitReason> {
+    let (position, truncated) = events.iter().rev().find_map(|event| match event.kind {
+        EventKind::ConsumerStopped {
+            position,
+            truncated,
+        } => Some(Some((position, truncated))),
+        EventKind::ConsumerMoved { .. } | EventKind::Consumed { .. } => Some(None),
+        _ => None,
+    })??;
     let exception = if truncated {
         "LogTruncationException"
     } else {

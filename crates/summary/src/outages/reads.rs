@@ -8,7 +8,7 @@ use highwater_core::sim::Recovery;
 use highwater_core::sim::impact::{Blocker, OutageKind};
 
 use super::{Service, ServiceOutage, push_endless, stale_leader};
-use crate::cause::{HangingTransaction, WaitReason};
+use crate::cause::{HangingTransaction, WaitReason, consumer_exception};
 use crate::facts::{Facts, NOTICEABLE, SHORTEST_STALL};
 use crate::index::ClusterStatus;
 use crate::interval::{
@@ -241,13 +241,7 @@ fn parts_at_stale_leader(
 /// Whether, at the end of the run, the consumer has stopped with an exception, its link to `broker`
 /// is cut or held, or it is between requests and will never be served again.
 fn is_consumer_stuck(facts: Facts<'_>, broker: BrokerId) -> bool {
-    let mut events = facts.run.events.iter().rev();
-    let has_stopped = events.find_map(|event| match event.kind {
-        EventKind::ConsumerStopped { .. } => Some(true),
-        EventKind::ConsumerMoved { .. } | EventKind::Consumed { .. } => Some(false),
-        _ => None,
-    });
-    has_stopped == Some(true)
+    consumer_exception(&facts.run.events).is_some()
         || facts.index.last().is_link_blocked(Node::Consumer, broker)
         || (facts.final_cluster().consumer.in_flight.is_none()
             && Service::Reads.recovery(facts) == Recovery::NeedsRepair)

@@ -8,9 +8,7 @@ use highwater_i18n::keys::slot;
 use highwater_i18n::prevention::traffic_name;
 use highwater_i18n::{Arg, Key, Text, kafka_names, say};
 use highwater_summary::prevention::Traffic;
-use highwater_summary::{
-    BrokerFault, ClusterStatus, ReplicaRole, Timeout, WaitReason, in_sync_without,
-};
+use highwater_summary::{BrokerFault, ClusterStatus, ReplicaRole, WaitReason, in_sync_without};
 
 use super::cause::{Ending, PresentCause};
 
@@ -158,44 +156,34 @@ impl Wording<'_> {
         }
 
         let client = self.client(&cause.reason);
-        let name = |timeout: &Timeout| kafka_names::name(text, timeout.setting);
-
-        Some(match (cause.ending.as_ref()?, &cause.reason) {
-            (Ending::Session(timeout), WaitReason::Followers { brokers, .. }) => {
-                say!(
-                    text,
-                    EndsFollowerSession,
-                    n = brokers.len(),
-                    setting = name(timeout)
-                )
+        let n = cause.reason.blamed_brokers().len();
+        let ending = cause.ending.as_ref()?;
+        let setting = match ending {
+            Ending::Return { brokers, needed } => return Some(self.repair(brokers, *needed)),
+            Ending::Session(it) | Ending::LagLimit(it) | Ending::Timer(it) => {
+                kafka_names::name(text, it.setting)
             }
-            (Ending::Session(timeout), &WaitReason::LeaderAway { broker, .. })
+        };
+
+        Some(match (ending, &cause.reason) {
+            (Ending::Session(_), WaitReason::Followers { .. }) => {
+                say!(text, EndsFollowerSession, n, setting)
+            }
+            (Ending::Session(_), &WaitReason::LeaderAway { broker, .. })
                 if self.status.role_of(broker) == ReplicaRole::Starting =>
             {
-                say!(text, EndsOldSession, setting = name(timeout))
+                say!(text, EndsOldSession, setting)
             }
-            (Ending::Session(timeout), _) => say!(text, EndsSession, setting = name(timeout)),
-            (Ending::LagLimit(timeout), WaitReason::Followers { brokers, .. }) => {
-                say!(
-                    text,
-                    EndsLagLimit,
-                    n = brokers.len(),
-                    setting = name(timeout)
-                )
-            }
+            (Ending::Session(_), _) => say!(text, EndsSession, setting),
+            (Ending::LagLimit(_), _) => say!(text, EndsLagLimit, n, setting),
             (
-                Ending::Timer(timeout),
+                _,
                 WaitReason::ProducerAtUnresponsiveBroker(_)
                 | WaitReason::ProducerAtStaleLeader(_)
                 | WaitReason::ConsumerAtStaleLeader(_),
-            ) => say!(text, EndsRefresh, client, setting = name(timeout)),
-            (Ending::Timer(timeout), WaitReason::UncleanTimer) => {
-                say!(text, EndsCheck, setting = name(timeout))
-            }
-            (Ending::LagLimit(timeout) | Ending::Timer(timeout), _) => {
-                say!(text, EndsTimeout, client, setting = name(timeout))
-            }
-            (Ending::Return { brokers, needed }, _) => self.repair(brokers, *needed),
+            ) => say!(text, EndsRefresh, client, setting),
+            (_, WaitReason::UncleanTimer) => say!(text, EndsCheck, setting),
+            _ => say!(text, EndsTimeout, client, setting),
         })
     }
 
