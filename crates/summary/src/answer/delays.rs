@@ -167,17 +167,17 @@ fn waiting_clients(waits: &Waits, found: &WaitCause, traffic: Traffic) -> Traffi
             WaitReason::Followers { .. } | WaitReason::RemovalNeededController(_)
         )
     };
-    let has_waited = |periods: &[WaitPeriod]| {
-        fills_most_of(found, periods.iter().filter(|it| is_for_followers(&it.by)))
+    // New records wait for the followers even while a working consumer is busy with older ones.
+    let has_waited = |service| {
+        use WaitReason::{ConsumerFetchWait, FollowerHw, NextFetch};
+        let periods = waits.periods(service).iter().filter(|it| {
+            is_for_followers(&it.by)
+                || matches!(it.by, FollowerHw(_) | ConsumerFetchWait | NextFetch)
+        });
+        fills_most_of(found, periods)
     };
 
-    // New records wait for the followers even while the consumer is still busy with older ones.
-    let have_reads_waited =
-        has_waited(waits.periods(Service::Reads)) || has_waited(waits.unreadable());
-    if is_for_followers(&found.cause)
-        && have_reads_waited
-        && has_waited(waits.periods(Service::Writes))
-    {
+    if is_for_followers(&found.cause) && has_waited(Service::Writes) && has_waited(Service::Reads) {
         Traffic::Both
     } else {
         traffic

@@ -243,12 +243,10 @@ pub fn unfinished_step_findings(facts: Facts<'_>) -> Vec<Finding> {
 fn exit_findings(facts: Facts<'_>) -> Vec<Finding> {
     let mut exits: Vec<BrokerExit> = Vec::new();
     for event in &facts.run.events {
-        if let Some(exit) = BrokerExit::of(event) {
-            exits.retain(|earlier| earlier.broker != exit.broker);
-            exits.push(exit);
-        } else if let EventKind::BrokerStarted { broker, .. } = event.kind {
+        if let EventKind::BrokerStarted { broker, .. } = event.kind {
             exits.retain(|earlier| earlier.broker != broker);
         }
+        exits.extend(BrokerExit::of(event));
     }
     let finding = |alike: &[BrokerExit]| OutageFinding::Exited {
         brokers: alike.iter().map(|it| it.broker).collect(),
