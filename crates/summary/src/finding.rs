@@ -1,5 +1,5 @@
 //! The statements in a run's summary (`Answer::reasons` and `Answer::full`). Each is rendered as
-//! one sentence.
+//! a list of sentences.
 
 mod failure;
 mod loss;
@@ -13,7 +13,7 @@ use crate::interval::FOREVER;
 use crate::timeout::Timeout;
 
 pub use failure::{Expiry, FailureFinding, IsrShortfall, SendLimit};
-pub use loss::{CommitObstacle, LossFinding};
+pub use loss::{CommitObstacle, LossFinding, Succession};
 pub use note::NoteFinding;
 pub use outage::{NamedFault, OutageFinding, Repair};
 pub use outcome::OutcomeFinding;

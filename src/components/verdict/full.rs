@@ -26,7 +26,7 @@ pub fn FullVerdict() -> impl IntoView {
         let text = &text.get();
         let mut causes = Vec::new();
         if let Some(now) = lab.present.get() {
-            let cause = |side| Present::new(text, &lab.result(side), now).cause();
+            let cause = |side| text.sentences(Present::new(text, &lab.result(side), now).cause());
             causes.push(cause(Side::A));
             causes.extend(lab.run_b.read().is_some().then(|| cause(Side::B)));
         }

@@ -10,7 +10,7 @@ use highwater_core::kafka::message::Node;
 use super::{WaitCause, WaitReason};
 use crate::facts::{Facts, LONG_WAIT, NOTICEABLE, is_missing};
 use crate::index::{ClusterStatus, Fault, FaultKind};
-use crate::interval::{Interval, Period, total_length, within};
+use crate::interval::{FOREVER, Interval, Period, total_length, within};
 use crate::outages::{Service, ServiceOutage};
 use crate::waits::WaitPeriod;
 
@@ -109,6 +109,20 @@ pub fn faults_that_began<'a>(
     faults
 }
 
+/// The first cause of an `outage` that outlasts the run, if its last one blames other brokers.
+pub fn superseded_cause(facts: Facts<'_>, outage: &ServiceOutage) -> Option<WaitCause> {
+    let last = outage.causes.first().filter(|it| it.end() == FOREVER)?;
+    let period = outage.periods.iter().find(|it| it.length() >= LONG_WAIT)?;
+    let first = WaitCause {
+        periods: vec![period.clone()],
+        ..period.by.clone().into()
+    };
+
+    let [earlier, later] = [&first, last].map(|it| it.cause.blamed_brokers());
+    let is_superseded = !later.is_empty() && earlier.minus(&later) == earlier;
+    (is_superseded && !faults_behind(facts, &first).is_empty()).then_some(first)
+}
+
 /// The faults behind each period of `outage` that lasted a second, and that none of the `named`
 /// faults accounts for.
 pub fn faults_that_prolonged<'a>(
@@ -179,7 +193,10 @@ pub fn faults_that_began_loss<'a>(facts: Facts<'a>) -> Vec<&'a Interval<Fault>> 
 
     let is_obstacle = |fault: &&Interval<Fault>| {
         let stops = |id, task| prevents(facts, fault, id, task, status);
-        let stops_leader = match peer_of(fault.by) {
+        let Fault::Broker(_, kind) = fault.by else {
+            return false;
+        };
+        let stops_leader = match kind.peer() {
             // The leader's link to a replica outside the ISR does not matter.
             Some(Node::Broker(_)) => false,
             Some(_) => misses_leader_change(facts, fault, facts.index.at(fault.end_or_forever())),
@@ -453,11 +470,4 @@ fn misses_leader_change(facts: Facts<'_>, fault: &Interval<Fault>, status: &Clus
     let known = events.partition_point(|it| it.at < informed_until);
     let before = facts.index.status_after_events(known as u32);
     before.partition.leader_epoch != status.partition.leader_epoch
-}
-
-fn peer_of(fault: Fault) -> Option<Node> {
-    match fault {
-        Fault::Broker(_, kind) => kind.peer(),
-        Fault::ControllerDown => None,
-    }
 }

@@ -3,13 +3,12 @@
 use highwater_core::kafka::ids::{BrokerId, BrokerSet};
 use highwater_core::kafka::settings::{Acks, Settings};
 use highwater_i18n::arg::{broker_list, either};
-use highwater_i18n::headline::cause_clause;
+use highwater_i18n::headline::{cause_clause, present_clause};
+use highwater_i18n::keys::slot;
 use highwater_i18n::prevention::traffic_name;
-use highwater_i18n::{Text, kafka_names, say};
+use highwater_i18n::{Arg, Key, Text, kafka_names, say};
 use highwater_summary::prevention::Traffic;
-use highwater_summary::{
-    BrokerFault, ClusterStatus, ReplicaRole, Timeout, WaitReason, in_sync_without,
-};
+use highwater_summary::{BrokerFault, ClusterStatus, ReplicaRole, WaitReason, in_sync_without};
 
 use super::cause::{Ending, PresentCause};
 
@@ -34,8 +33,12 @@ impl Wording<'_> {
             return std::iter::once(both).chain(endings).collect();
         }
 
-        let sentences = |cause| std::iter::once(self.reason(cause)).chain(self.ending(cause));
-        causes.iter().flat_map(sentences).collect()
+        let mut sentences = Vec::new();
+        for cause in causes {
+            sentences.push(self.reason(cause));
+            sentences.extend(self.ending(cause));
+        }
+        sentences
     }
 
     /// The leader, and the other broker that a client waits for instead.
@@ -48,43 +51,25 @@ impl Wording<'_> {
     fn reason(self, cause: &PresentCause) -> String {
         let Wording { text, status, .. } = self;
         let traffic = traffic_name(cause.traffic);
-        let leader = status.partition.leader;
+        let in_sync = in_sync_without(&status.partition, &cause.reason.blamed_brokers());
+        let clause = || present_clause(text, &cause.reason, in_sync);
 
         match cause.reason {
             WaitReason::LeaderAway { broker, .. } | WaitReason::LeaderCutOff(broker) => {
-                let state = self.state(broker, 1);
+                let state = self.state(broker);
                 say!(text, NowLeaderAway, traffic, broker, state)
             }
             WaitReason::ClientsCutOff(broker) => say!(text, NowClientsCutOff, traffic, broker),
             WaitReason::NoController { .. } => say!(text, NowNoController, traffic),
-            WaitReason::NoCandidate {
-                ref out_of_sync,
-                is_due_to_setting,
-                ..
-            } => {
-                let others = broker_list(out_of_sync);
-                let passed_over = (!others.is_empty()).then(|| {
-                    if is_due_to_setting {
-                        say!(text, NowUncleanOff, others)
-                    } else {
-                        say!(text, NowMayLack, others)
-                    }
-                });
-                let opening = self.awaited_leader(cause);
-                text.sentences(std::iter::once(opening).chain(passed_over))
+            // Without an ending, the return of the awaited brokers is not known to help.
+            WaitReason::NoCandidate { .. } if cause.ending.is_none() => say!(text, NowNoLeader),
+            WaitReason::SmallIsr { .. } if cause.traffic != Traffic::Writes => {
+                say!(text, NowRejectedAndUnread, cause = clause())
             }
-            WaitReason::NoReplicaUp => say!(text, NowNoReplicaUp, traffic),
-            WaitReason::SmallIsr { ref missing, min } if let Some(broker) = leader => {
-                let n = in_sync_without(&self.status.partition, missing);
-                match cause.traffic {
-                    Traffic::Writes => say!(text, NowRejected, broker, n, min),
-                    _ => say!(text, NowRejectedAndUnread, broker, n, min),
-                }
-            }
-            WaitReason::HwFrozen { ref missing, min } => {
-                let n = in_sync_without(&self.status.partition, missing);
-                say!(text, NowHwFrozen, n, min)
-            }
+            WaitReason::NoCandidate { .. }
+            | WaitReason::NoReplicaUp
+            | WaitReason::SmallIsr { .. }
+            | WaitReason::HwFrozen { .. } => say!(text, CauseWhole, cause = clause()),
             WaitReason::Followers { ref brokers, .. } => self.held_hw(cause.traffic, brokers),
             WaitReason::RemovalNeededController(ref brokers) => {
                 let brokers = broker_list(brokers);
@@ -110,7 +95,6 @@ impl Wording<'_> {
             | WaitReason::NewDisk(_)
             | WaitReason::RemovedLeader(_)
             | WaitReason::UncleanTimer
-            | WaitReason::SmallIsr { .. }
             | WaitReason::NoSuccessor(_)
             | WaitReason::ImpossibleMinIsr { .. }
             | WaitReason::TooFarBehind(_)
@@ -153,49 +137,53 @@ impl Wording<'_> {
         }
     }
 
-    /// `None` if nothing is known to end the cause, or the sentence of its reason has said it.
+    /// What will end the cause. The reason for a lack of leader says that itself, so this then says
+    /// why the running replicas do not end it.
     fn ending(self, cause: &PresentCause) -> Option<String> {
         let text = self.text;
-        let client = self.client(&cause.reason);
-        let name = |timeout: &Timeout| kafka_names::name(text, timeout.setting);
+        if let WaitReason::NoCandidate {
+            ref out_of_sync,
+            is_due_to_setting,
+            ..
+        } = cause.reason
+        {
+            let others = broker_list(out_of_sync);
+            return match (others.is_empty(), is_due_to_setting) {
+                (true, _) => None,
+                (false, true) => Some(say!(text, NowUncleanOff, others)),
+                (false, false) => Some(say!(text, NowMayLack, others)),
+            };
+        }
 
-        Some(match (cause.ending.as_ref()?, &cause.reason) {
-            (Ending::Session(timeout), WaitReason::Followers { brokers, .. }) => {
-                say!(
-                    text,
-                    EndsFollowerSession,
-                    n = brokers.len(),
-                    setting = name(timeout)
-                )
+        let client = self.client(&cause.reason);
+        let n = cause.reason.blamed_brokers().len();
+        let ending = cause.ending.as_ref()?;
+        let setting = match ending {
+            Ending::Return { brokers, needed } => return Some(self.repair(brokers, *needed)),
+            Ending::Session(it) | Ending::LagLimit(it) | Ending::Timer(it) => {
+                kafka_names::name(text, it.setting)
             }
-            (Ending::Session(timeout), &WaitReason::LeaderAway { broker, .. })
+        };
+
+        Some(match (ending, &cause.reason) {
+            (Ending::Session(_), WaitReason::Followers { .. }) => {
+                say!(text, EndsFollowerSession, n, setting)
+            }
+            (Ending::Session(_), &WaitReason::LeaderAway { broker, .. })
                 if self.status.role_of(broker) == ReplicaRole::Starting =>
             {
-                say!(text, EndsOldSession, setting = name(timeout))
+                say!(text, EndsOldSession, setting)
             }
-            (Ending::Session(timeout), _) => say!(text, EndsSession, setting = name(timeout)),
-            (Ending::LagLimit(timeout), WaitReason::Followers { brokers, .. }) => {
-                say!(
-                    text,
-                    EndsLagLimit,
-                    n = brokers.len(),
-                    setting = name(timeout)
-                )
-            }
+            (Ending::Session(_), _) => say!(text, EndsSession, setting),
+            (Ending::LagLimit(_), _) => say!(text, EndsLagLimit, n, setting),
             (
-                Ending::Timer(timeout),
+                _,
                 WaitReason::ProducerAtUnresponsiveBroker(_)
                 | WaitReason::ProducerAtStaleLeader(_)
                 | WaitReason::ConsumerAtStaleLeader(_),
-            ) => say!(text, EndsRefresh, client, setting = name(timeout)),
-            (Ending::Timer(timeout), WaitReason::UncleanTimer) => {
-                say!(text, EndsCheck, setting = name(timeout))
-            }
-            (Ending::LagLimit(timeout) | Ending::Timer(timeout), _) => {
-                say!(text, EndsTimeout, client, setting = name(timeout))
-            }
-            (Ending::Return { .. }, WaitReason::NoCandidate { .. }) => return None,
-            (Ending::Return { brokers, needed }, _) => self.repair(brokers, *needed),
+            ) => say!(text, EndsRefresh, client, setting),
+            (_, WaitReason::UncleanTimer) => say!(text, EndsCheck, setting),
+            _ => say!(text, EndsTimeout, client, setting),
         })
     }
 
@@ -204,7 +192,8 @@ impl Wording<'_> {
         let which = if needed == brokers.len() {
             say!(text, NowAllOf, brokers = broker_list(brokers))
         } else if needed == 1 {
-            say!(text, NowAnyOf, brokers = self.any_of(brokers))
+            let names = brokers.iter().map(|id| text.broker_name(id));
+            say!(text, NowAnyOf, brokers = either(text, names.collect()))
         } else {
             say!(text, NowSomeOf, n = needed, brokers = broker_list(brokers))
         };
@@ -217,41 +206,19 @@ impl Wording<'_> {
         }
     }
 
-    fn awaited_leader(self, cause: &PresentCause) -> String {
-        let Wording { text, status, .. } = self;
-        let traffic = traffic_name(cause.traffic);
-        let Some(Ending::Return {
-            brokers: awaited, ..
-        }) = &cause.ending
-        else {
-            return say!(text, NowNoLeader, traffic);
-        };
-
-        let brokers = self.any_of(awaited);
-        if awaited.minus(&status.partition.elr).is_empty() {
-            say!(text, NowAwaitsElr, traffic, brokers)
-        } else {
-            say!(text, NowAwaitsLastInSync, traffic, brokers)
-        }
-    }
-
     fn held_hw(self, traffic: Traffic, followers: &BrokerSet) -> String {
         let Wording { text, status, .. } = self;
-        let mut states: Vec<String> = followers
-            .iter()
-            .map(|id| self.state(id, followers.len()))
-            .collect();
+        let mut states: Vec<Key> = followers.iter().map(|id| self.state_key(id)).collect();
         states.dedup();
 
         let brokers = broker_list(followers);
         let leader_fault = status.partition.leader.and_then(|id| status.fault_of(id));
-        let state = match &states[..] {
-            _ if leader_fault == Some(BrokerFault::CutFromFollowers) => {
-                say!(text, StateLeaderCutOff)
-            }
-            [same] => same.clone(),
-            _ => say!(text, StateBehind, n = followers.len()),
+        let key = match states[..] {
+            _ if leader_fault == Some(BrokerFault::CutFromFollowers) => Key::StateLeaderCutOff,
+            [same] => same,
+            _ => Key::StateBehind,
         };
+        let state = text.fill(key, &[(slot::n, Arg::from(&followers.len()))]);
         match traffic {
             Traffic::Reads if self.settings.acks != Acks::All => {
                 say!(text, NowReadsWaitForFollowers, brokers, state)
@@ -267,7 +234,7 @@ impl Wording<'_> {
     fn former_leader_state(self, broker: BrokerId) -> String {
         let Wording { text, status, .. } = self;
         if status.down.contains(broker) || status.is_unresponsive(broker) {
-            self.state(broker, 1)
+            self.state(broker)
         } else if status.role_of(broker) == ReplicaRole::StaleLeader {
             say!(text, StateReplaced)
         } else {
@@ -275,36 +242,24 @@ impl Wording<'_> {
         }
     }
 
-    /// What is wrong with a broker, such as "is down". The verb agrees with `n` such brokers.
-    pub fn state(self, broker: BrokerId, n: usize) -> String {
-        let Wording { text, status, .. } = self;
-        match (status.fault_of(broker), status.role_of(broker)) {
-            (Some(BrokerFault::Down), _) => say!(text, StateDown, n),
-            (Some(BrokerFault::Frozen), _) => say!(text, StateFrozen, n),
-            (Some(BrokerFault::Blackholed), _) => say!(text, StateSilent, n),
-            (_, ReplicaRole::Starting) => say!(text, StateStarting, n),
-            (
-                Some(
-                    BrokerFault::Isolated
-                    | BrokerFault::CutFromFollowers
-                    | BrokerFault::CutFrom(_)
-                    | BrokerFault::HeldLink(_),
-                ),
-                _,
-            ) => say!(text, StateCutOff, n),
-            (Some(BrokerFault::Paused), _) => say!(text, StatePaused, n),
-            (Some(BrokerFault::SlowLink(_) | BrokerFault::SlowFetch), _) => {
-                say!(text, StateSlow, n)
-            }
-            (None, _) => say!(text, StateBehind, n),
-        }
+    /// What is wrong with a broker, such as "is down".
+    pub fn state(self, broker: BrokerId) -> String {
+        let one = [(slot::n, Arg::from(&1_usize))];
+        self.text.fill(self.state_key(broker), &one)
     }
 
-    /// For example, "2 or 3".
-    fn any_of(self, brokers: &BrokerSet) -> String {
-        either(
-            self.text,
-            brokers.iter().map(|id| self.text.broker_name(id)).collect(),
-        )
+    /// The message of [`Wording::state`]. Its verb agrees with `n` brokers.
+    fn state_key(self, broker: BrokerId) -> Key {
+        use BrokerFault::*;
+        match self.status.fault_of(broker) {
+            Some(Down) => Key::StateDown,
+            Some(Frozen) => Key::StateFrozen,
+            Some(Blackholed) => Key::StateSilent,
+            _ if self.status.role_of(broker) == ReplicaRole::Starting => Key::StateStarting,
+            Some(Isolated | CutFromFollowers | CutFrom(_) | HeldLink(_)) => Key::StateCutOff,
+            Some(Paused) => Key::StatePaused,
+            Some(SlowLink(_) | SlowFetch) => Key::StateSlow,
+            None => Key::StateBehind,
+        }
     }
 }

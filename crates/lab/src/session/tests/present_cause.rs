@@ -102,29 +102,29 @@ const LINES: &[(&str, &str, u64, &str)] = &[
         "",
         TWO_STOPPED,
         15_000,
-        "Leader 1 rejects writes, so nothing new can be read: 1 replica is in sync, and min.insync.replicas=2. \
-         Broker 2 or 3 must come back.",
+        "Only 1 broker is in sync, and min.insync.replicas=2 stops writes until there are 2, so \
+         nothing new can be read. Broker 2 or 3 must come back.",
     ),
     (
         "min.isr=3",
         TWO_STOPPED,
         15_000,
-        "Leader 1 rejects writes, so nothing new can be read: 1 replica is in sync, and min.insync.replicas=3. \
-         Brokers 2 and 3 must come back.",
+        "Only 1 broker is in sync, and min.insync.replicas=3 stops writes until there are 3, so \
+         nothing new can be read. Brokers 2 and 3 must come back.",
     ),
     (
         "acks=1",
         TWO_STOPPED,
         15_000,
-        "New records cannot be read: committing them needs 2 replicas in sync (min.insync.replicas), and there is only 1. \
+        "Only 1 broker is in sync, and min.insync.replicas=2 hides new records until there are 2. \
          Broker 2 or 3 must come back.",
     ),
     (
         "",
         NO_LEADER,
         30_000,
-        "Writes and reads have no leader. The controller waits for broker 3, which is in the ELR. \
-         Broker 2 is up, but may lack committed records, and unclean election is off.",
+        "Nobody leads: the controller waits for broker 3, which was in sync (ELR). Broker 2 is \
+         up, but may lack committed records, and unclean election is off.",
     ),
     (
         "",
@@ -138,7 +138,7 @@ const LINES: &[(&str, &str, u64, &str)] = &[
         "acks=1",
         "at 5.2s isolate 1",
         22_000,
-        "Broker 1 does not know that it was replaced, and still acknowledges writes alone (acks=1). They are lost. \
+        "Broker 1 does not know that it was replaced, and the writes that it still acknowledges alone (acks=1) are lost. \
          Broker 2 leads now, but the consumer still waits for broker 1, which still acts as the leader. \
          The consumer moves at its next metadata refresh (metadata.max.age.ms).",
     ),
@@ -146,7 +146,8 @@ const LINES: &[(&str, &str, u64, &str)] = &[
         "acks=1",
         "at 3.5s pause-fetch 2 / at 8.2s kill 1",
         80_000,
-        "With acks=1, the old leader acknowledged m8–m16 without waiting for its followers, then crashed. \
+        "With acks=1, the old leader acknowledged m8–m16 without waiting for its followers, then \
+         crashed. Broker 2 had stalled, but was still in the ISR, so it was elected without them. \
          Those records were never committed, because broker 2 had not fetched them.",
     ),
 ];
@@ -156,7 +157,7 @@ fn the_line_gives_the_present_cause_and_what_ends_it() {
     let text = Text::english();
     for &(settings, steps, ms, expected) in LINES {
         let session = incident(settings, steps);
-        let line = Present::new(&text, session.result(), at(ms)).cause();
+        let line = text.sentences(Present::new(&text, session.result(), at(ms)).cause());
         assert_eq!(line, expected, "{settings} / {steps} at {ms} ms");
     }
 }
@@ -190,7 +191,7 @@ fn the_line_explains_the_latest_election_until_another_outage() {
         ),
     ] {
         let session = incident(settings, steps);
-        let line = Present::new(&text, session.result(), at(ms)).cause();
+        let line = text.sentences(Present::new(&text, session.result(), at(ms)).cause());
         assert!(line.starts_with(beginning), "{steps}: {line}");
     }
 }
@@ -250,7 +251,7 @@ fn every_language_names_the_same_brokers_and_settings() {
     for &(settings, steps, ms, english) in test_sample::of(LINES) {
         let session = incident(settings, steps);
         for text in every_language() {
-            let line = Present::new(&text, session.result(), at(ms)).cause();
+            let line = text.sentences(Present::new(&text, session.result(), at(ms)).cause());
             assert_eq!(facts(&line), facts(english), "{line}");
         }
     }
@@ -261,7 +262,9 @@ fn the_line_changes_only_with_the_cause() {
     let text = Text::english();
     for (settings, steps) in [("", PAUSED), ("acks=1", "at 5.2s isolate 1")] {
         let session = incident(settings, steps);
-        let line = |tick: u64| Present::new(&text, session.result(), at(tick * 100)).cause();
+        let line = |tick: u64| {
+            text.sentences(Present::new(&text, session.result(), at(tick * 100)).cause())
+        };
         assert!((160..400).all(|tick| line(tick) == line(160)), "{steps}");
     }
 }
