@@ -4,12 +4,12 @@ use highwater_diagram::side::Side;
 use highwater_diagram::with_non_breaking_durations;
 use highwater_i18n::say;
 use highwater_lab::session::Session;
-use highwater_lab::session::run_names::differing_settings;
 use highwater_lab::short_answer::ShortAnswer;
 use leptos::prelude::*;
 
 use super::tiles::severity_class;
 use crate::components::remark::UndoFlip;
+use crate::components::run_key::RunName;
 use crate::i18n::use_text;
 use crate::store::use_lab;
 
@@ -29,23 +29,20 @@ pub fn use_short_answer(
 pub fn ShortVerdict(answer: Memo<ShortAnswer>, children: Children) -> impl IntoView {
     let lab = use_lab();
     let text = use_text();
-    let run_names = lab.select(move |session| differing_settings(text, session));
 
     let results = Memo::new(move |_| answer.read().results.clone());
     let lines = move || {
-        let names = run_names.get();
+        let results = results.get();
+        let is_pair = results.len() > 1;
         let line = |(side, (words, severity)): (Side, (String, _))| {
-            let name = names.as_ref().map(|names| {
-                view! { <b class="run-letter">{side.letter()}</b>" "<small>{names[side].clone()}</small>" " }
-            });
             view! {
                 <p class=format!("verdict-result {}", severity_class(severity))>
-                    {name}
+                    {is_pair.then(|| view! { <RunName side />" " })}
                     <strong>{with_non_breaking_durations(&words)}</strong>
                 </p>
             }
         };
-        Side::enumerate(results.get()).map(line).collect_view()
+        Side::enumerate(results).map(line).collect_view()
     };
     let clients = Memo::new(move |_| with_non_breaking_durations(&answer.read().clients));
 
