@@ -109,7 +109,8 @@ pub fn faults_that_began<'a>(
     faults
 }
 
-/// The first cause of an `outage` that outlasts the run, if its last one blames other brokers.
+/// The first cause of an `outage` that outlasts the run, if its last one blames a later fault
+/// of other brokers.
 pub fn superseded_cause(facts: Facts<'_>, outage: &ServiceOutage) -> Option<WaitCause> {
     let last = outage.causes.first().filter(|it| it.end() == FOREVER)?;
     let period = outage.periods.iter().find(|it| it.length() >= LONG_WAIT)?;
@@ -119,7 +120,10 @@ pub fn superseded_cause(facts: Facts<'_>, outage: &ServiceOutage) -> Option<Wait
     };
 
     let [earlier, later] = [&first, last].map(|it| it.cause.blamed_brokers());
-    let is_superseded = !later.is_empty() && earlier.minus(&later) == earlier;
+    let has_later_fault = faults_behind(facts, last)
+        .iter()
+        .any(|it| it.start > period.start);
+    let is_superseded = has_later_fault && earlier.minus(&later) == earlier;
     (is_superseded && !faults_behind(facts, &first).is_empty()).then_some(first)
 }
 
