@@ -472,7 +472,7 @@ fn an_outage_that_ended_is_not_told_before_one_that_lasts() {
     assert_cause(
         include_str!("reports/lesser-harm-first.hw"),
         "Brokers 2 and 3 shut down at 15.2 s. Writes have been stopped since 15.2 s. Only 1 \
-         broker is in sync, and min.insync.replicas=2 stops writes until there are 2. To write \
+         broker is in sync, and min.insync.replicas=2 rejects writes until there are 2. To write \
          again, bring back broker 2 or 3. m31–m180 failed (TimeoutException; delivery.timeout.ms \
          = 120 s).",
     );
@@ -558,7 +558,7 @@ fn a_lasting_outage_names_a_cut_link_besides_min_isr() {
         "at 1s stop 2,3 / at 5s cut producer 1",
         "Brokers 2 and 3 shut down at 1 s, and broker 1 was cut off from the producer at 5 s. \
          Writes have been stopped since 1 s. Only 1 broker is in sync, and min.insync.replicas=2 \
-         stops writes until there are 2. To write again, bring back broker 2 or 3, and restore \
+         rejects writes until there are 2. To write again, bring back broker 2 or 3, and restore \
          the producer's link.",
     );
 }
@@ -1000,7 +1000,7 @@ fn the_line_under_the_tiles_has_only_the_worst_problem() {
             "acks=all",
             "at 5s stop 2,3",
             "Brokers 2 and 3 shut down at 5 s. Only 1 broker is in sync, and \
-             min.insync.replicas=2 stops writes until there are 2.",
+             min.insync.replicas=2 rejects writes until there are 2.",
         ),
     ] {
         let script =

@@ -237,10 +237,12 @@ fn the_result_is_the_worst_tile_or_the_one_that_a_flip_changed() {
 fn a_list_of_faults_never_stands_alone() {
     let session = open("at 0 produce\nat 1s kill 2,3\nat 15s produce");
     let figure = ShortAnswer::for_figure(&Text::english(), &session);
-    expect!["Only 1 broker is in sync, and min.insync.replicas=2 stops writes until there are 2."]
-        .assert_eq(&figure.reason.join(" "));
+    expect![
+        "Only 1 broker is in sync, and min.insync.replicas=2 rejects writes until there are 2."
+    ]
+    .assert_eq(&figure.reason.join(" "));
     expect![[r#"
-        Writes: still stopped | Reads: nothing new becomes readable | Brokers 2 and 3 crashed. Only 1 broker is in sync, and min.insync.replicas=2 stops writes until there are 2.
+        Writes: still stopped | Reads: nothing new becomes readable | Brokers 2 and 3 crashed. Only 1 broker is in sync, and min.insync.replicas=2 rejects writes until there are 2.
     "#]].assert_eq(&short_answer(&session));
 }
 

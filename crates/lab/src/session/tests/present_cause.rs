@@ -102,14 +102,14 @@ const LINES: &[(&str, &str, u64, &str)] = &[
         "",
         TWO_STOPPED,
         15_000,
-        "Only 1 broker is in sync, and min.insync.replicas=2 stops writes until there are 2, so \
+        "Only 1 broker is in sync, and min.insync.replicas=2 rejects writes until there are 2, so \
          nothing new can be read. Broker 2 or 3 must come back.",
     ),
     (
         "min.isr=3",
         TWO_STOPPED,
         15_000,
-        "Only 1 broker is in sync, and min.insync.replicas=3 stops writes until there are 3, so \
+        "Only 1 broker is in sync, and min.insync.replicas=3 rejects writes until there are 3, so \
          nothing new can be read. Brokers 2 and 3 must come back.",
     ),
     (
