@@ -59,7 +59,7 @@ test("a run that plays has its forecast", async ({ page, clock }) => {
 test("a figure's caption follows the result, with a line for each bullet", async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 800 });
   const caption = ["One", "Two", "Three"].map((word) => `• ${word} ${"long line ".repeat(12)}`).join("");
-  await open(page, `${LAB}&${new URLSearchParams({ caption })}`);
+  await open(page, `${LAB}#caption=${encodeURIComponent(caption)}`);
   await expect(presentCause(page)).toBeInViewport(WHOLE);
   const [one, two] = await Promise.all([box(page.getByText("• One")), box(page.getByText("• Two"))]);
   expect(one.y).toBeGreaterThan((await box(presentCause(page))).y);

@@ -15,8 +15,8 @@ mod repair;
 use highwater_summary::Answer;
 
 pub use cause::{cause_clause, describe_timeout, present_clause};
-pub use finding::sentences;
-pub(crate) use finding::{gist, paragraph};
+pub(crate) use finding::gist;
+pub use finding::{paragraph, sentences};
 pub use loss::describe as loss_sentences;
 pub(crate) use notes::rejected_marker;
 pub use outcome::describe_simulation_limit;

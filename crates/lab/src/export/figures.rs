@@ -9,14 +9,13 @@ use highwater_diagram::side::Side;
 use highwater_diagram::view::TimelineView;
 use highwater_i18n::answer::{self, Part};
 use highwater_i18n::arg::millis;
-use highwater_i18n::warnings::{WarningSeverity, script_warnings};
-use highwater_i18n::{Text, prevention, say};
+use highwater_i18n::warnings::{WarningSeverity, script_warnings, start_gap_warnings};
+use highwater_i18n::{Text, headline, prevention, say};
 use highwater_summary::prevention::Prevention;
 use highwater_summary::{Finding, NoteFinding};
 
 use super::messages;
 use super::options::ExportOptions;
-use super::settings::start_warnings;
 use crate::figure::{AnswerLength, FigureSpec, SceneTitles};
 use crate::link::Tab;
 use crate::session::playback::Progress;
@@ -126,7 +125,12 @@ impl<'a> Sections<'a> {
             blocks.push(picture::draw_result_line(&words, severity, width));
         }
         blocks.push(Figure::paragraph(TextStyle::LEAD_SENTENCE, &cause, width));
-        blocks.push(draw_warnings(text, session.result(), &cause, width));
+        blocks.push(draw_warnings(
+            text,
+            session.result(),
+            !cause.is_empty(),
+            width,
+        ));
         Figure::column(2, blocks)
     }
 
@@ -295,18 +299,22 @@ fn draw_outcome_summary(
             blocks.push(Figure::paragraph(TextStyle::BODY, &line, width));
         }
     }
-    blocks.push(draw_warnings(text, result, &cause, width));
+    blocks.push(draw_warnings(text, result, !cause.is_empty(), width));
     Figure::column(6, blocks)
 }
 
-/// Draws a run's warnings, apart from those that the heading or the `cause` has.
-fn draw_warnings(text: &Text, result: &RunResult, cause: &str, width: u32) -> Figure {
-    let in_heading = start_warnings(text, &[result]);
+/// Draws a run's warnings, apart from those that the heading or the cause has.
+fn draw_warnings(text: &Text, result: &RunResult, has_cause: bool, width: u32) -> Figure {
+    let mut told = start_gap_warnings(text, result.script.scenario());
+    if has_cause {
+        let answer = result.answer();
+        let findings = answer.main_reasons.iter().map(|it| &answer.reasons[*it]);
+        told.extend(findings.map(|it| headline::paragraph(text, it)));
+    }
+
     let warnings = script_warnings(text, &result.script, &result.run).into_iter();
     let warnings = warnings.filter(|warning| {
-        warning.severity == WarningSeverity::Warning
-            && !cause.contains(&warning.text)
-            && !in_heading.contains(&warning.text)
+        warning.severity == WarningSeverity::Warning && !told.contains(&warning.text)
     });
     let warnings = text.sentences(warnings.map(|warning| warning.text));
     Figure::paragraph(TextStyle::BODY, &warnings, width)

@@ -151,9 +151,9 @@ impl RowText {
 
         let data = self.data(text, table);
         // A finished Data cell that shows something else leaves the duplicate to a note.
-        let omits_duplicate = self.data_problem == DataProblem::Duplicated
-            && data.severity.is_some()
-            && data.value != say!(text, WhatIfCanDuplicate);
+        let is_replaced = data != self.data || data.severity == Some(Severity::Loss);
+        let omits_duplicate =
+            self.data_problem == DataProblem::Duplicated && data.severity.is_some() && is_replaced;
         let duplicate = omits_duplicate.then(|| say!(text, WhatIfAlsoDuplicates));
 
         let added = spread.into_iter().chain(duplicate);
