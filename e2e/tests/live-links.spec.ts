@@ -92,7 +92,7 @@ test("a shared link opens with the same answer and rows, and plays on", async ({
   await expect(time(opened)).not.toHaveText(await time(page).innerText());
   await button(opened, "Skip to the end").click();
   await expect(button(opened, "Skip to the end")).toBeHidden();
-  await expect(opened).not.toHaveURL(/live=|was\./);
+  await expect(opened).toHaveURL(/was\.acks=1&at=end&(?!.*live=)/);
   await opened.context().close();
 });
 
@@ -146,7 +146,7 @@ for (const [width, height] of [[1440, 900], [1366, 650], [390, 664]]) {
     await page.setViewportSize({ width, height });
     await open(page, `${INCIDENT}&at=20000&live=on&v=1`);
     await expect(presentCause(page)).toContainText("had stalled, but was still in the ISR");
-    await expect(hint(page)).toContainText("set acks to all");
+    await expect(hint(page)).toContainText("with acks=all");
     for (const part of [answer(page), hint(page)]) await expect(part).toBeInViewport({ ratio: 0.99 });
   });
 }

@@ -70,7 +70,7 @@ test("a comparison has one reason until its runs differ, and then says why they 
   await playhead(page).fill("500");
   await expect(presentCause(page)).toHaveText("With acks=all, the leader acknowledges a write once every in-sync replica has it.");
   await playhead(page).fill("9000");
-  await expect(verdict(page)).toContainText(/A 10\srecords lost.*B No loss up to now/);
+  await expect(verdict(page)).toContainText(/A ELR off 10\srecords lost.*B ELR on No loss up to now/);
   await expect(presentCause(page)).toContainText("With ELR on, broker 3 stayed eligible");
   await expectInFullVerdict(page, "m9–m18");
 });
