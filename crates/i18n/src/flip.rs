@@ -165,28 +165,24 @@ fn describe_interruption(
         return instead_of(say!(text, EffectStopCount, traffic, n), old.to_string());
     }
 
-    let delay = match (before, after) {
-        (Interruption::FrozenHw(_) | Interruption::NothingNewSince(_), _) => {
-            return say!(text, EffectReadable);
-        }
-        (Interruption::StoppedSince(old), Interruption::StoppedSince(at)) => {
-            let clause = say!(text, EffectStopsAt, traffic, at = duration(at));
-            return instead_of(clause, duration(old).to_string());
-        }
-        (_, Interruption::None) if was_only_late => return say!(text, EffectNoDelay, traffic),
-        (_, Interruption::None) => return say!(text, EffectNoStop, traffic),
-        (_, Interruption::Ended(_)) if !before.is_over() => {
-            return say!(text, EffectResumes, traffic);
-        }
-        (_, Interruption::Stopped(None) | Interruption::StoppedSince(_)) => {
+    let had_nothing_new = matches!(
+        before,
+        Interruption::FrozenHw(_) | Interruption::NothingNewSince(_)
+    );
+    let delay = match after {
+        _ if had_nothing_new => return say!(text, EffectReadable),
+        Interruption::None if was_only_late => return say!(text, EffectNoDelay, traffic),
+        Interruption::None => return say!(text, EffectNoStop, traffic),
+        Interruption::Ended(_) if !before.is_over() => return say!(text, EffectResumes, traffic),
+        Interruption::Stopped(None) | Interruption::StoppedSince(_) => {
             return say!(text, EffectStopped, traffic);
         }
-        (_, Interruption::FrozenHw(_) | Interruption::NothingNewSince(_)) => {
+        Interruption::FrozenHw(_) | Interruption::NothingNewSince(_) => {
             return say!(text, EffectNothingNew);
         }
-        (_, Interruption::Waiting) => return say!(text, EffectWaiting, traffic),
-        (_, Interruption::Ahead(_)) => return say!(text, EffectOutageAhead, traffic),
-        (_, Interruption::Ended(delay) | Interruption::Stopped(Some(delay))) => delay,
+        Interruption::Waiting => return say!(text, EffectWaiting, traffic),
+        Interruption::Ahead(_) => return say!(text, EffectOutageAhead, traffic),
+        Interruption::Ended(delay) | Interruption::Stopped(Some(delay)) => delay,
     };
 
     let time = duration(delay.length());

@@ -295,6 +295,8 @@ fn reject_invalid_script(session: Session) -> Result<Session, LinkError> {
 fn with_settings(base: &Session, change: &SettingsChange) -> Result<Session, LinkError> {
     let mut session = base.clone();
     session.change_settings(change);
+    // The reader has not seen the run without the change.
+    session.before_flip = None;
     match session.error.take() {
         Some(CommandError::Setting { name, value, error }) => Err(LinkError {
             instead: error.instead,

@@ -109,14 +109,6 @@ impl<'a> Pair<'a> {
             Effect::FailedSends { .. } => (Service::Writes, up_to_now(Millis(0)), Millis(0)),
             Effect::Service {
                 service,
-                before: Interruption::StoppedSince(late),
-                after: Interruption::StoppedSince(start),
-            } => {
-                let end = Some(late);
-                (service, Period { start, end }, late.since(start))
-            }
-            Effect::Service {
-                service,
                 before,
                 after,
             } => match after.delay() {

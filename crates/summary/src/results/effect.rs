@@ -114,9 +114,15 @@ impl Answer {
     /// Whether the tile of `part` has another value in `other`. Close durations count as equal.
     pub fn differs(&self, other: &Answer, part: Part) -> bool {
         let is_interrupted_otherwise = |service| {
-            let [own, other] = [self, other].map(|it| it.interruption(service));
-            discriminant(&own) != discriminant(&other)
-                || Interruption::compare(own, other) != RelativeOutcome::Same
+            let outcome = match [self, other].map(|it| it.interruption(service)) {
+                [own, other] if discriminant(&own) != discriminant(&other) => return true,
+                [
+                    Interruption::StoppedSince(own),
+                    Interruption::StoppedSince(other),
+                ] => RelativeOutcome::compare_durations(own, other),
+                [own, other] => Interruption::compare(own, other),
+            };
+            outcome != RelativeOutcome::Same
         };
         match (part, &self.data, &other.data) {
             // The other fields of a loss are only notes.

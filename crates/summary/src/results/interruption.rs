@@ -75,12 +75,8 @@ impl Interruption {
     }
 
     /// One that goes on is worse than any that has ended. Two that go on are alike, unless both have
-    /// a start or a duration.
+    /// a duration.
     pub(crate) fn compare(before: Interruption, after: Interruption) -> RelativeOutcome {
-        if let (Interruption::StoppedSince(old), Interruption::StoppedSince(new)) = (before, after)
-        {
-            return RelativeOutcome::compare_durations(new, old);
-        }
         if let Some([old, new]) = Interruption::outage_counts(before, after) {
             return RelativeOutcome::of(old, new);
         }

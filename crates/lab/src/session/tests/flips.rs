@@ -275,18 +275,20 @@ fn a_flip_that_only_postpones_the_loss_has_no_reply() {
 }
 
 #[test]
-fn another_outage_or_an_earlier_lasting_one_is_an_effect() {
+fn one_more_outage_is_an_effect() {
     let mut twice = open(
         "set client=java acks=1 min.insync.replicas=1\nat 0 traffic every 500ms for 60s\n\
          at 3s kill 2\nat 14s stop 3\nat 20s kill 1\nat 40s start 1",
     );
     twice.apply(set("acks", "all"));
     expect!["With acks=all, acks waited for broker 2, which was still in the ISR. Writes stop 2 times instead of 1."].assert_eq(&reply(&twice));
+}
 
-    let mut earlier =
-        open("set client=java\nat 0 traffic every 500ms for 40s\nat 3s stop 3\nat 20s stop 2");
-    earlier.apply(set("min.insync.replicas", "3"));
-    expect!["With min.insync.replicas=3, only 2 brokers were left in sync, too few for an ack. Every acked record had at least 3 copies, but writes stay stopped from 3 s instead of 20 s."].assert_eq(&reply(&earlier));
+#[test]
+fn a_lasting_outage_that_begins_earlier_is_not_the_same_result() {
+    let mut session = open("at 3s stop 3\nat 20s stop 2");
+    session.apply(set("min.insync.replicas", "3"));
+    assert_eq!(session.no_effect(), None);
 }
 
 #[test]
