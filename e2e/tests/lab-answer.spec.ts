@@ -15,7 +15,7 @@ for (const [place, path] of [
     await open(page, path);
     await button(hint(page), "acks=1").click();
     await expect(toggle(page, "acks", "1")).toBeChecked();
-    await expect(hint(page)).toHaveText("To lose records, stall broker 2.");
+    await expect(hint(page)).toHaveText("To lose records, start by stalling broker 2.");
     await expect(hint(page)).toBeFocused();
   });
 }

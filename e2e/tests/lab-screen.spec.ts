@@ -62,7 +62,7 @@ test("the hints lead to a loss and to the flip that prevents it, by keyboard alo
   await tabTo(toggle(page, "acks", "all"));
   await page.keyboard.press("ArrowLeft");
 
-  await expect(hint(page)).toHaveText("To lose records, stall broker 2.");
+  await expect(hint(page)).toHaveText("To lose records, start by stalling broker 2.");
   await tabTo(button(group(page, "Broker 2"), "Stall"));
   await page.keyboard.press("Enter");
   await clock.advance(2_000);

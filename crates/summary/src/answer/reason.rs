@@ -126,10 +126,11 @@ pub(super) fn main_reasons(reasons: &[Finding], problem: Option<&RecordProblem>)
         finding if is_lasting(finding) => (0, None),
         Finding::Outage(OutageFinding::Exited { .. }) if has_lasting => (1, None),
         Finding::Loss(LossFinding::KeptAcknowledging { .. }) if has_lasting => (1, None),
-        Finding::Outage(OutageFinding::Faults(_)) if has_lasting => (2, None),
         Finding::Outage(OutageFinding::Delayed { cause, .. }) => {
-            (3, Some(Reverse(cause.duration())))
+            (2, Some(Reverse(cause.duration())))
         }
+        // The other faults are only those that no delay names, so they would mislead before one.
+        Finding::Outage(OutageFinding::Faults(_)) if has_lasting => (3, None),
         _ => (4, None),
     });
     main

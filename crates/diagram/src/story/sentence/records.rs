@@ -199,23 +199,17 @@ impl SceneFacts<'_> {
         })
     }
 
-    /// Describes the records that become readable after a long time in the leader's log.
+    /// Says that records become readable after a long time in the leader's log. It has no count,
+    /// because newer records become readable with them.
     pub(super) fn describe_released_records(&self) -> Option<String> {
-        let mut released = Vec::new();
-        for record in &self.analysis.verdict.records {
-            if let (Some(append), Some(visible)) = (record.appended.first(), record.visible)
-                && self.scene.events.contains(&visible.event.0)
+        let is_released = self.analysis.verdict.records.iter().any(|record| {
+            let (Some(append), Some(visible)) = (record.appended.first(), record.visible) else {
+                return false;
+            };
+            self.scene.events.contains(&visible.event.0)
                 && visible.at.since(append.since.at) >= LONG_WAIT
-            {
-                released.push(record.record);
-            }
-        }
-        if released.is_empty() {
-            return None;
-        }
-
-        let (records, n) = (self.name_records(&released), released.len());
-        Some(say!(self.text, StageReleased, records, n))
+        });
+        is_released.then(|| say!(self.text, StageReleased))
     }
 
     /// Describes the truncations of the first broker that drops records to follow the leader.

@@ -79,7 +79,7 @@ fn an_outage_is_told_from_its_fault_to_its_end() {
         &under_traffic("acks=1", "at 3.2s pause-fetch 2 / at 8.2s resume-fetch 2"),
         &[
             "Broker 2 stalls. New records are hidden from the consumer: the leader waits for broker 2 to copy its records.",
-            "Broker 2 fetches again. 8 records that had been hidden become readable.",
+            "Broker 2 fetches again. Hidden records become readable.",
         ],
     );
 }

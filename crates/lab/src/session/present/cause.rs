@@ -133,11 +133,14 @@ impl Ending {
             WaitReason::SmallIsr { missing, min } | WaitReason::HwFrozen { missing, min } => {
                 let in_sync = status.partition.replicas.len().checked_sub(missing.len())?;
                 let needed = (*min as usize).checked_sub(in_sync)?;
+                // A member of the ISR may have failed unnoticed, and then has to return too.
                 // The broker that returns can be removed by a reassignment. In an old release, it
                 // exits if its log turns out longer than the leader's.
                 let may_exit =
                     settings.rules.exits_rather_than_truncate && !settings.unclean_leader_election;
+                let mut isr = status.partition.isr.iter();
                 let is_enough = (1..=missing.len()).contains(&needed)
+                    && isr.all(|id| missing.contains(id) || !status.misses_heartbeats(id))
                     && !status.partition.is_reassigning()
                     && !may_exit;
                 let brokers = missing.clone();

@@ -315,3 +315,21 @@ fn a_result_that_the_flip_left_alone_keeps_its_own_cause() {
         Still 20 records lost | Writes: stopped for 9.5 s · Reads: nothing new for 14.5 s | Unclean election made broker 2 the leader although it did not have m9–m18. With acks=1, the producer waits for the leader's ack. The producer gets acks.
     "#]].assert_eq(&answers);
 }
+
+#[test]
+fn a_lasting_outage_is_not_blamed_on_the_lesser_of_two_faults() {
+    let session = open(
+        "set client=java acks=0 elr=off\nat 0 traffic every 500ms for 60s\nat 10s stop 2\nat 12s kill 1",
+    );
+    expect![[r#"
+        Writes: stopped for 7.1 s | Reads: nothing new becomes readable | Broker 1 crashed at 12 s, and writes and reads waited for the controller to notice (broker.session.timeout.ms = 9 s). Only 1 broker is in sync, and min.insync.replicas=2 hides new records until there are 2.
+    "#]].assert_eq(&short_answer(&session));
+}
+
+#[test]
+fn no_repair_is_named_while_a_member_of_the_isr_has_failed_unnoticed() {
+    let script =
+        "set client=java min.isr=3\nat 0 traffic every 500ms for 60s\nat 10s kill 1\nat 20s kill 3";
+    assert!(short_answer(&live_at(script, 19_500)).contains("Broker 1 must come back"));
+    assert!(!short_answer(&live_at(script, 22_000)).contains("must come back"));
+}

@@ -36,7 +36,7 @@ fn following_the_hints_loses_records_and_saves_them() {
         assert!(hint_at(&mut session, 1).ends_with("first set [acks=1]"));
 
         session.apply(set("acks", "1"));
-        let stall = format!("To lose records, stall broker {follower}.");
+        let stall = format!("To lose records, start by stalling broker {follower}.");
         assert_eq!(hint_at(&mut session, 3), stall);
 
         session.apply(Command::Act(Action::PauseFetch(BrokerId(follower))));
@@ -59,7 +59,10 @@ fn following_the_hints_loses_records_and_saves_them() {
 fn stalling_the_other_follower_leaves_the_step_open() {
     let mut session = running("acks=1");
     session.apply(Command::Act(Action::PauseFetch(BrokerId(3))));
-    assert_eq!(hint_at(&mut session, 3), "To lose records, stall broker 2.");
+    assert_eq!(
+        hint_at(&mut session, 3),
+        "To lose records, start by stalling broker 2."
+    );
 }
 
 #[test]
