@@ -5,6 +5,8 @@ use std::cell::Cell;
 use highwater_diagram::side::Side;
 use leptos::prelude::*;
 
+use crate::components::keyed_list::keyed_list;
+
 thread_local! {
     /// A counter that gives each radio group a unique `name`. It is per thread, so pages rendered
     /// in parallel do not share it.
@@ -73,7 +75,7 @@ fn radio_bar(
 
     view! {
         <div class="seg" role="radiogroup" aria-label=label>
-            <For each=move || options.get() key=String::clone children=option />
+            {keyed_list(move || options.get(), option)}
         </div>
     }
 }

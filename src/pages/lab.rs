@@ -31,6 +31,7 @@ use leptos::context::Provider;
 use leptos::prelude::*;
 
 use crate::components::cluster::ClusterOverrides;
+use crate::components::keyed_list::keyed_list;
 use crate::components::playback::StagePlayback;
 use crate::components::screen::stage::Stage;
 use crate::i18n::{Localized, use_language};
@@ -118,5 +119,5 @@ fn Modals() -> impl IntoView {
         Modal::Share => view! { <LabShareDialog /> }.into_any(),
         Modal::Figure => view! { <LabShareDialog starts_in_builder=true /> }.into_any(),
     };
-    view! { <For each=move || page.modal.get() key=|modal| *modal children=modal /> }
+    keyed_list(move || page.modal.get(), modal)
 }

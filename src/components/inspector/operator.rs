@@ -8,6 +8,7 @@ use highwater_lab::session::RunResult;
 use leptos::prelude::*;
 
 use crate::components::copy_button::CopyButton;
+use crate::components::keyed_list::keyed_list;
 
 #[component]
 pub fn OperatorView(result: Memo<Arc<RunResult>>, instant: ReadSignal<Instant>) -> impl IntoView {
@@ -19,7 +20,7 @@ pub fn OperatorView(result: Memo<Arc<RunResult>>, instant: ReadSignal<Instant>) 
             .map(|output| output.title.clone())
             .collect::<Vec<_>>()
     };
-    view! { <For each=titles key=String::clone let:title><OutputBlock title outputs /></For> }
+    keyed_list(titles, move |title| view! { <OutputBlock title outputs /> })
 }
 
 #[component]

@@ -12,6 +12,7 @@ use leptos::prelude::*;
 use super::state::MessagesState;
 use crate::browser::focus;
 use crate::components::field_list::FieldList;
+use crate::components::keyed_list::keyed_list;
 use crate::i18n::use_text;
 use crate::store::use_lab;
 
@@ -68,7 +69,7 @@ pub fn MessageDetails(state: MessagesState) -> impl IntoView {
 
     // Recreate the panel for each selected message, so that it starts scrolled to the top.
     let selection = move || state.selected.get().map(|id| (state.side.get(), id));
-    view! { <For each=selection key=|selection| *selection children=panel /> }
+    keyed_list(selection, panel)
 }
 
 fn counterpart(state: MessagesState, run: &Run, record: &MessageRecord) -> Option<AnyView> {

@@ -10,6 +10,7 @@ use leptos::prelude::*;
 use web_sys::HtmlDetailsElement;
 
 use super::state::MessagesState;
+use crate::components::keyed_list::keyed_list;
 use crate::i18n::use_text;
 use crate::store::use_lab;
 
@@ -107,7 +108,7 @@ fn PagedMessageList(state: MessagesState) -> impl IntoView {
             <span class="quiet">{range}</span>
         </p>
         <ol aria-label=say!(text, MessageList)>
-            <For each=rows key=|id| *id let:id><MessageItem id state /></For>
+            {keyed_list(rows, move |id| view! { <MessageItem id state /> })}
         </ol>
     }
 }

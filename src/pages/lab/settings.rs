@@ -10,6 +10,7 @@ use leptos::prelude::*;
 
 use super::dialog::Dialog;
 use super::state::use_page;
+use crate::components::keyed_list::keyed_list;
 use crate::i18n::use_text;
 use crate::route::Route;
 
@@ -122,7 +123,7 @@ fn Setting(name: &'static str, changed: Memo<Vec<&'static str>>) -> impl IntoVie
     } else {
         view! {
             <select class="field" on:change=set>
-                <For each=move || choices.get() key=String::clone children=option />
+                {keyed_list(move || choices.get(), option)}
             </select>
         }
         .into_any()

@@ -14,6 +14,7 @@ use leptos::prelude::*;
 
 use super::state::Game;
 use crate::browser::{IS_IN_BROWSER, click, focus};
+use crate::components::keyed_list::keyed_list;
 use crate::i18n::use_text;
 
 /// A move that a challenge offers as a button, such as crashing broker 2. `script` is `action` as a
@@ -133,5 +134,5 @@ pub fn MoveButtons(game: Game, moves: Vec<AllowedMove>) -> impl IntoView {
         focus::keep_in(".cl-actions, .lesson-buttons", &["button"]);
         (0..offered.read().len()).rev()
     };
-    view! { <For each=slots key=|slot| *slot children=button /> }
+    keyed_list(slots, button)
 }
