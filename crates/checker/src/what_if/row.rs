@@ -25,7 +25,7 @@ pub struct WhatIfRow {
     pub worst_reads: Option<String>,
     /// The worst outcomes of those scripts.
     pub problems: RowProblems,
-    /// For [`Incident::Zone`], the zones whose loss rejects writes until it is repaired.
+    /// For [`Incident::Zone`], the zones whose loss stops writes until it is repaired.
     pub critical_zones: Vec<String>,
     /// For [`Incident::Zone`], the script of the worst run in which the zone stops responding
     /// instead of crashing.

@@ -215,7 +215,7 @@ fn a_rolling_restart_can_lose_what_the_followers_have_not_fetched() {
 #[test]
 fn the_zone_that_stops_writes_is_named() {
     let words = |of| text::describe_critical_zones(&Text::english(), &cluster(of), &table(of));
-    let expected = "Losing zone b rejects writes until it is repaired. The change under the table prevents that, with \
+    let expected = "Losing zone b stops writes until it is repaired. The change under the table prevents that, with \
                     replicas in at least three zones.";
     assert_eq!(words("broker.rack=1:a,2:b,3:b").as_deref(), Some(expected));
     assert_eq!(words("acks=1 broker.rack=1:a,2:b,3:c"), None);
@@ -239,7 +239,7 @@ fn a_zone_without_advice_says_so() {
         let of = format!("{TWO_AND_TWO} {voters}");
         text::describe_critical_zones(&Text::english(), &cluster(&of), &table(&of))
     };
-    let expected = "Losing zone a rejects writes until it is repaired. No change that was tried cures everything. The voters \
+    let expected = "Losing zone a stops writes until it is repaired. No change that was tried cures everything. The voters \
                     need a third zone, so that no zone has half of them.";
     assert_eq!(
         words("voters=zone:a,zone:a,zone:b").as_deref(),

@@ -21,7 +21,7 @@ pub fn headline(text: &Text, cluster: &Script, report: &WhatIfReport) -> String 
     text.sentences([loss].into_iter().chain(stop))
 }
 
-/// Says that one broker's crash rejects writes until it returns. `None` if it does not, or if these
+/// Says that one broker's crash stops writes until it returns. `None` if it does not, or if these
 /// settings never acknowledge a write anyway.
 fn describe_critical_broker(
     text: &Text,
