@@ -889,3 +889,16 @@ fn no_lag_limit_is_named_for_a_stalled_follower_that_has_the_whole_log() {
          after 176ms produce transactional",
     );
 }
+
+#[test]
+fn a_replica_that_is_being_added_is_not_counted_as_in_sync() {
+    assert_passes(
+        check_findings,
+        "set replicas=2,3,1 brokers=1,2,3,4
+         then kill 2
+         then kill 3
+         after 36.546s unfence 3
+         then hold-metadata 1
+         after 2.886s reassign 3,2,4",
+    );
+}
