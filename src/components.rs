@@ -11,7 +11,6 @@ pub mod hint;
 pub mod inline_code;
 pub mod inspector;
 pub mod job;
-pub mod keyed_list;
 pub mod lab_link;
 pub mod legend;
 pub mod live;

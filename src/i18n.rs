@@ -14,7 +14,6 @@ use wasm_bindgen_futures::JsFuture;
 
 use crate::browser::fetch::{self, FetchError};
 use crate::browser::{assets, root};
-use crate::components::keyed_list::keyed_list;
 
 /// The page's one [`Text`] for each language that has loaded.
 static TEXTS: [OnceLock<Text>; Locale::ALL.len()] = [const { OnceLock::new() }; _];
@@ -157,5 +156,11 @@ pub fn use_run_text() -> Signal<Text> {
 pub fn Localized(children: ChildrenFn) -> impl IntoView {
     let language = use_language();
     // Keyed, so that the elements are replaced instead of patched.
-    keyed_list(move || [language.text().locale()], move |_| children())
+    view! {
+        <For
+            each=move || [language.text().locale()]
+            key=|locale| *locale
+            children=move |_| children()
+        />
+    }
 }

@@ -39,7 +39,6 @@ use self::stage::StageLine;
 use self::tree::ClusterTree;
 use self::zone::ZoneBox;
 use super::legend::{Legend, legend_list};
-use crate::components::keyed_list::keyed_list;
 use crate::i18n::use_text;
 use crate::store::use_lab;
 
@@ -259,7 +258,7 @@ fn Nodes(board: Board) -> impl IntoView {
                 class:cl-wired=move || keeps_gutter || shows_network()
                 style=move || board.is_stage.then(heights)
             >
-                {keyed_list(move || board.rows_in_zone(None), row)}
+                <For each=move || board.rows_in_zone(None) key=|row| *row children=row />
                 <HeldMessages board />
                 {board.extra(|extras| extras.row(board))}
                 <Show when=shows_network><Network board /></Show>

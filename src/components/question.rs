@@ -9,7 +9,6 @@ use leptos::{ev, html};
 
 use crate::browser::{IS_IN_BROWSER, scroll};
 use crate::components::inline_code::inline;
-use crate::components::keyed_list::keyed_list;
 use crate::i18n::use_text;
 
 #[derive(Clone, Copy)]
@@ -288,13 +287,13 @@ fn SortableChoices(form: QuestionForm) -> impl IntoView {
     let sortable = move || {
         view! {
             <ol class="question-order">
-                {keyed_list(move || form.picks.get(), move |index| view! {
+                <For each=move || form.picks.get() key=|index| *index let:index>
                     <li>
                         <span>{inline(&form.question.read_value().choices[index].label)}</span>
                         {button(index, -1, say!(text, QuestionEarlier, name = label(index)))}
                         {button(index, 1, say!(text, QuestionLater, name = label(index)))}
                     </li>
-                })}
+                </For>
             </ol>
         }
     };

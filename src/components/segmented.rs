@@ -5,8 +5,6 @@ use std::cell::Cell;
 use highwater_diagram::side::Side;
 use leptos::prelude::*;
 
-use crate::components::keyed_list::keyed_list;
-
 thread_local! {
     /// A counter that gives each radio group a unique `name`. It is per thread, so pages rendered
     /// in parallel do not share it.
@@ -15,10 +13,10 @@ thread_local! {
 
 /// Lets the user choose one of a few values.
 #[component]
-pub fn Segmented<T: Clone + PartialEq + Send + Sync + 'static>(
+pub fn Segmented<T: Clone + std::hash::Hash + Eq + Send + Sync + 'static>(
     /// The accessible name of the group.
     label: String,
-    /// Each value with its label. The labels must differ.
+    /// Each value with its label.
     options: Signal<Vec<(T, String)>>,
     /// The current value. The parent must update it in `on_change`.
     value: Signal<T>,
@@ -26,38 +24,10 @@ pub fn Segmented<T: Clone + PartialEq + Send + Sync + 'static>(
     on_change: Callback<T>,
     #[prop(optional, into)] disabled: Signal<bool>,
 ) -> impl IntoView {
-    let labels = move || options.get().into_iter().map(|(_, label)| label).collect();
-    let chosen = move || {
-        let (_, label) = options.get().into_iter().find(|it| it.0 == value.get())?;
-        Some(label)
-    };
-    let choose = move |chosen: String| {
-        let mut options = options.get_untracked().into_iter();
-        if let Some((option, _)) = options.find(|(_, label)| *label == chosen) {
-            on_change.run(option);
-        }
-    };
-    radio_bar(
-        label,
-        Signal::derive(labels),
-        Signal::derive(chosen),
-        Callback::new(choose),
-        disabled,
-    )
-}
-
-/// Knows the options by their labels. It is not generic, so that the pages load one copy of it.
-fn radio_bar(
-    label: String,
-    options: Signal<Vec<String>>,
-    chosen: Signal<Option<String>>,
-    on_choose: Callback<String>,
-    disabled: Signal<bool>,
-) -> impl IntoView {
     let group = NEXT_GROUP.replace(NEXT_GROUP.get() + 1);
-    let option = move |label: String| {
-        let own = StoredValue::new(label.clone());
-        let is_chosen = Memo::new(move |_| chosen.get() == Some(own.get_value()));
+    let option = move |(option, label): (T, String)| {
+        let chosen = option.clone();
+        let is_chosen = Memo::new(move |_| value.get() == option);
         view! {
             <label class:seg-chosen=is_chosen>
                 <input
@@ -66,7 +36,7 @@ fn radio_bar(
                     disabled=disabled
                     checked=is_chosen.get_untracked()
                     prop:checked=move || is_chosen.get()
-                    on:change=move |_| on_choose.run(own.get_value())
+                    on:change=move |_| on_change.run(chosen.clone())
                 />
                 {label}
             </label>
@@ -75,7 +45,7 @@ fn radio_bar(
 
     view! {
         <div class="seg" role="radiogroup" aria-label=label>
-            {keyed_list(move || options.get(), option)}
+            <For each=move || options.get() key=|(value, _)| value.clone() children=option />
         </div>
     }
 }

@@ -14,7 +14,6 @@ use leptos::prelude::*;
 use self::advice::AdviceList;
 use self::row::{AddZonesRow, FailureRow};
 use super::job::{JobError, JobState, use_job};
-use crate::components::keyed_list::keyed_list;
 use crate::i18n::use_text;
 use crate::route::{Route, use_route};
 
@@ -108,7 +107,7 @@ pub fn WhatIfTable(
                 <thead>
                     <tr>{headings.map(|heading| view! { <th scope="col">{heading}</th> })}</tr>
                 </thead>
-                {keyed_list(rows, row)}
+                <For each=rows key=|row| *row children=row />
             </table>
             <AdviceList settings report=report.read_only() on_apply />
             {move || caveats.get().into_iter().map(|words| view! {

@@ -31,7 +31,6 @@ use leptos::context::Provider;
 use leptos::prelude::*;
 
 use crate::components::cluster::ClusterOverrides;
-use crate::components::keyed_list::keyed_list;
 use crate::components::playback::StagePlayback;
 use crate::components::screen::stage::Stage;
 use crate::i18n::{Localized, use_language};
@@ -119,5 +118,5 @@ fn Modals() -> impl IntoView {
         Modal::Share => view! { <LabShareDialog /> }.into_any(),
         Modal::Figure => view! { <LabShareDialog starts_in_builder=true /> }.into_any(),
     };
-    keyed_list(move || page.modal.get(), modal)
+    view! { <For each=move || page.modal.get() key=|modal| *modal children=modal /> }
 }

@@ -11,7 +11,6 @@ use leptos::{ev, html};
 
 use super::{Board, ClusterOverrides};
 use crate::browser::{click, focus, popover};
-use crate::components::keyed_list::keyed_list;
 use crate::i18n::use_text;
 use crate::store::use_lab;
 
@@ -77,7 +76,7 @@ pub fn ActionBar(
     view! {
         <div class="cl-actions" tabindex="-1">
             {page_button_if(!board.is_stage)}
-            {keyed_list(slots, button)}
+            <For each=slots key=|slot| *slot children=button />
             {move || page_button_if(board.is_stage && !is_halved.get())}
             <Show when=move || !controls.read().menu.is_empty()>
                 <ActionMenu controls name first_item=move || page_button_if(is_halved.get()) />

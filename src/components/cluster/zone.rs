@@ -7,7 +7,6 @@ use super::actions::ActionBar;
 use super::board::Board;
 use super::card::Badges;
 use super::node_view;
-use crate::components::keyed_list::keyed_list;
 use crate::i18n::use_text;
 
 /// Renders the zone at `index`: its dedicated controllers, the controls that fail or restore it,
@@ -46,7 +45,7 @@ pub fn ZoneBox(board: Board, index: usize) -> impl IntoView {
                 <span><Badges labels=voters /></span>
                 <ActionBar board controls name />
             </div>
-            {keyed_list(move || rows.get(), card)}
+            <For each=move || rows.get() key=|row| *row children=card />
         </div>
     }
 }

@@ -8,7 +8,6 @@ use highwater_lab::session::RunResult;
 use leptos::prelude::*;
 
 use crate::components::copy_button::CopyButton;
-use crate::components::keyed_list::keyed_list;
 
 #[component]
 pub fn OperatorView(result: Memo<Arc<RunResult>>, instant: ReadSignal<Instant>) -> impl IntoView {
@@ -20,7 +19,7 @@ pub fn OperatorView(result: Memo<Arc<RunResult>>, instant: ReadSignal<Instant>) 
             .map(|output| output.title.clone())
             .collect::<Vec<_>>()
     };
-    keyed_list(titles, move |title| view! { <OutputBlock title outputs /> })
+    view! { <For each=titles key=String::clone let:title><OutputBlock title outputs /></For> }
 }
 
 #[component]

@@ -9,7 +9,6 @@ use leptos::prelude::*;
 
 use super::diagram::DiagramOverlayInput;
 use super::state::MessagesState;
-use crate::components::keyed_list::keyed_list;
 use crate::i18n::use_text;
 use crate::store::use_lab;
 
@@ -74,9 +73,9 @@ pub fn Arrows(state: MessagesState, drawing: DiagramOverlayInput) -> impl IntoVi
         <g id=messages.id class="arrows" tabindex="0" role="group" aria-label=label on:keydown=navigate>
             <path class="arrow-paired" d=move || highlight(paired()) />
             <path class="arrow-selected" d=move || highlight(selected()) />
-            {keyed_list(targets, move |(id, path)| view! {
+            <For each=targets key=Clone::clone let((id, path))>
                 <path class="arrow-target" d=path on:click=move |_| select(id) />
-            })}
+            </For>
         </g>
     }
 }

@@ -12,7 +12,6 @@ use leptos::prelude::*;
 use super::state::MessagesState;
 use crate::browser::focus;
 use crate::components::field_list::FieldList;
-use crate::components::keyed_list::keyed_list;
 use crate::i18n::use_text;
 use crate::store::use_lab;
 
@@ -69,7 +68,7 @@ pub fn MessageDetails(state: MessagesState) -> impl IntoView {
 
     // Recreate the panel for each selected message, so that it starts scrolled to the top.
     let selection = move || state.selected.get().map(|id| (state.side.get(), id));
-    keyed_list(selection, panel)
+    view! { <For each=selection key=|selection| *selection children=panel /> }
 }
 
 fn counterpart(state: MessagesState, run: &Run, record: &MessageRecord) -> Option<AnyView> {

@@ -10,7 +10,6 @@ use leptos::prelude::*;
 use web_sys::HtmlDetailsElement;
 
 use super::state::MessagesState;
-use crate::components::keyed_list::keyed_list;
 use crate::i18n::use_text;
 use crate::store::use_lab;
 
@@ -108,7 +107,7 @@ fn PagedMessageList(state: MessagesState) -> impl IntoView {
             <span class="quiet">{range}</span>
         </p>
         <ol aria-label=say!(text, MessageList)>
-            {keyed_list(rows, move |id| view! { <MessageItem id state /> })}
+            <For each=rows key=|id| *id let:id><MessageItem id state /></For>
         </ol>
     }
 }

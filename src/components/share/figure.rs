@@ -10,7 +10,6 @@ use leptos::prelude::*;
 use super::fields::{Checkbox, Dropdown, EmbedFormCheckbox, EmbedFormTextField, TextField};
 use super::table::TableRowsEditor;
 use super::use_share;
-use crate::components::keyed_list::keyed_list;
 use crate::i18n::use_text;
 use crate::route::{Route, use_route};
 
@@ -102,7 +101,13 @@ pub fn FigureOptions() -> impl IntoView {
                     Some(view! { <ClusterFigureOptions /> }.into_any())
                 }
                 // The editor reads the rows once, and another language may translate them.
-                FigureKind::Table => Some(keyed_list(move || [locale.get()], |_| TableRowsEditor())),
+                FigureKind::Table => Some(view! {
+                    <For
+                        each=move || [locale.get()]
+                        key=|locale| *locale
+                        children=|_| TableRowsEditor()
+                    />
+                }.into_any()),
                 _ => None,
             }}
             <div class="share-checks" hidden=move || kind.get() == FigureKind::Table>
@@ -182,14 +187,14 @@ fn SceneTitleFields() -> impl IntoView {
     };
 
     view! {
-        {keyed_list(move || 0..rows.read().len(), move |index| view! {
+        <For each=move || 0..rows.read().len() key=|index| *index let:index>
             <TextField
                 label=Signal::derive(move || say!(text, EmbedSceneTitle, name = row(index).row))
                 value=Signal::derive(move || row(index).typed)
                 placeholder=Signal::derive(move || row(index).generated)
                 on_input=move |title| set_title(index, title)
             />
-        })}
+        </For>
     }
 }
 

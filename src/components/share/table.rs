@@ -17,7 +17,6 @@ use leptos::prelude::*;
 use super::fields::Dropdown;
 use super::{ShareState, use_share};
 use crate::browser::{focus, storage};
-use crate::components::keyed_list::keyed_list;
 use crate::i18n::use_text;
 
 const ROWS_STORAGE_KEY: &str = "highwater.table";
@@ -154,7 +153,7 @@ pub fn TableRowsEditor() -> impl IntoView {
     view! {
         <Dropdown label=say!(text, EmbedCompare) options selected on_change />
         <div class="share-rows" role="group" aria-label=say!(text, EmbedRows)>
-            {keyed_list(indexes, move |index| view! { <TableRowInput draft index /> })}
+            <For each=indexes key=|index| *index let:index><TableRowInput draft index /></For>
             <AddRowControls draft />
         </div>
     }

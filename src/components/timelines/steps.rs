@@ -15,7 +15,6 @@ use super::RunTimelines;
 use super::row::StepsRowView;
 use super::run_choice::RunChoice;
 use super::table::{ROW_HEIGHT, StepsState};
-use crate::components::keyed_list::keyed_list;
 use crate::components::legend::Legend;
 use crate::i18n::use_text;
 
@@ -83,7 +82,7 @@ pub fn StepsView(
             on:scroll=move |_| { table.fill_viewport(); }
         >
             <p class="unseen">{say!(text, TimelineKeys)}</p>
-            {keyed_list(sections, move |sides| view! { <StepsSectionView table sides /> })}
+            <For each=sections key=|sides| *sides let:sides><StepsSectionView table sides /></For>
             <Show when=move || timelines.read().iter().all(|timeline| timeline.sends.is_empty())>
                 <p class="tl-note">{say!(text, TimelineNoSends)}</p>
             </Show>
@@ -170,9 +169,9 @@ fn StepsSectionView(table: StepsState, sides: usize) -> impl IntoView {
                 }).collect_view()}
             </div>
             <div class="tl-spacer" style:height=move || height(rendered.read().omitted_above) />
-            {keyed_list(move || rendered.read().rows.clone(), move |row| view! {
+            <For each=move || rendered.read().rows.clone() key=Arc::clone let:row>
                 <StepsRowView table row />
-            })}
+            </For>
             <div class="tl-spacer" style:height=move || height(rendered.read().omitted_below) />
         </div>
     }

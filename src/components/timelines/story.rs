@@ -23,7 +23,6 @@ use web_sys::HtmlElement;
 use super::{RunTimelines, scroll};
 use crate::browser::fit::select_all;
 use crate::browser::observe::use_width;
-use crate::components::keyed_list::keyed_list;
 use crate::components::legend::Legend;
 use crate::i18n::{use_run_text, use_text};
 use crate::store::{Lab, shared_memo, use_lab};
@@ -211,9 +210,9 @@ pub fn StoryView(
                 </div>
                 // Rows are keyed by position, so that changing a setting updates their cells in
                 // place.
-                {keyed_list(move || 0..count.get(), move |index| view! {
+                <For each=move || 0..count.get() key=|index| *index let:index>
                     <SceneRow state index />
-                })}
+                </For>
                 <FoldedRowsLine state index=count />
             </div>
             {opens_at_playhead.then(|| view! { <div /> })}

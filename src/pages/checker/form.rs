@@ -9,7 +9,6 @@ use highwater_summary::setting_names::{IDEMPOTENCE, VERSION};
 use leptos::prelude::*;
 
 use super::placement::{self, PlacementControls};
-use crate::components::keyed_list::keyed_list;
 use crate::components::segmented::Segmented;
 use crate::components::term::Term;
 use crate::i18n::use_text;
@@ -173,7 +172,7 @@ pub fn SelectField(
         <label class="checker-setting">
             <span>{label}</span>
             <select class="field" on:change=move |event| on_change.run(event_target_value(&event))>
-                {keyed_list(move || options.get(), option)}
+                <For each=move || options.get() key=Clone::clone children=option />
             </select>
         </label>
     }

@@ -34,7 +34,6 @@ use leptos::prelude::*;
 
 use super::prose::{Title, inline};
 use crate::browser::{IS_IN_BROWSER, root};
-use crate::components::keyed_list::keyed_list;
 use crate::i18n::use_text;
 use experiment::ExperimentSection;
 use navigation::Navigator;
@@ -87,7 +86,7 @@ pub fn LessonPage(lesson: Lesson) -> impl IntoView {
                 <p class="lesson-error" role="alert">{error}</p>
             })}
             <Title chapter title />
-            {keyed_list(shown_steps, move |number| view! { <Step navigator number /> })}
+            <For each=shown_steps key=|number| *number let:number><Step navigator number /></For>
             {experiment}
             <a
                 class="lesson-whole"

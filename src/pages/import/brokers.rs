@@ -10,7 +10,6 @@ use leptos::prelude::*;
 
 use super::paged::{Disclosure, Paged, ShowMore};
 use super::partitions::PartitionLink;
-use crate::components::keyed_list::keyed_list;
 use crate::i18n::use_text;
 
 const INITIAL_ROWS: usize = 9;
@@ -83,7 +82,7 @@ pub fn BrokerOutageTable(report: StoredValue<Arc<ImportReport>>) -> impl IntoVie
                 </tr>
             </thead>
             <tbody>
-                {keyed_list(move || 0..shown.get().min(total), row)}
+                <For each=move || 0..shown.get().min(total) key=|index| *index children=row />
             </tbody>
         </table>
         <ShowMore shown total />

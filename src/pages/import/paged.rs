@@ -3,7 +3,6 @@
 use highwater_i18n::say;
 use leptos::prelude::*;
 
-use crate::components::keyed_list::keyed_list;
 use crate::i18n::use_text;
 
 /// The number of items that each click adds.
@@ -16,12 +15,12 @@ pub fn Paged<V: IntoView + 'static>(
     /// The number of items shown before the first click.
     first: usize,
     /// Renders the item at an index below `total`.
-    item: impl Fn(usize) -> V + Send + Sync + 'static,
+    item: impl Fn(usize) -> V + Clone + Send + 'static,
 ) -> impl IntoView {
     let shown = RwSignal::new(first);
     view! {
         <ul class="import-list">
-            {keyed_list(move || 0..shown.get().min(total), item)}
+            <For each=move || 0..shown.get().min(total) key=|index| *index children=item />
         </ul>
         <ShowMore shown total />
     }

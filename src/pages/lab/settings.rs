@@ -10,7 +10,6 @@ use leptos::prelude::*;
 
 use super::dialog::Dialog;
 use super::state::use_page;
-use crate::components::keyed_list::keyed_list;
 use crate::i18n::use_text;
 use crate::route::Route;
 
@@ -123,7 +122,7 @@ fn Setting(name: &'static str, changed: Memo<Vec<&'static str>>) -> impl IntoVie
     } else {
         view! {
             <select class="field" on:change=set>
-                {keyed_list(move || choices.get(), option)}
+                <For each=move || choices.get() key=String::clone children=option />
             </select>
         }
         .into_any()

@@ -11,7 +11,6 @@ use highwater_lab::controls::{Button, Buttons};
 use leptos::prelude::*;
 
 use crate::browser::click;
-use crate::components::keyed_list::keyed_list;
 use crate::i18n::use_text;
 use crate::store::use_lab;
 
@@ -49,7 +48,7 @@ pub fn BrokerButtons(buttons: Buttons, charts: Memo<Arc<Charts>>) -> impl IntoVi
             </div>
         }
     };
-    keyed_list(move || brokers.get(), group)
+    view! { <For each=move || brokers.get() key=|broker| *broker children=group /> }
 }
 
 /// A fault's button, or its repair's. It keeps its place, its width and the focus while it does not

@@ -14,7 +14,6 @@ use web_sys::{Element, HtmlElement};
 
 use super::StoryState;
 use super::cells::{ClientCellView, ReplicaCellView};
-use crate::components::keyed_list::keyed_list;
 use crate::components::timelines::steps::StepsView;
 use crate::i18n::use_text;
 
@@ -24,7 +23,7 @@ const FOLD_INDENT: u32 = 30;
 #[component]
 pub(super) fn SceneRow(state: StoryState, index: usize) -> impl IntoView {
     let text = use_text();
-    // Fall back to an empty row, because the story can shrink before its list removes this
+    // Fall back to an empty row, because the story can shrink before `<For>` removes this
     // component.
     let row = Memo::new(move |_| {
         state
@@ -122,14 +121,14 @@ pub(super) fn SceneRow(state: StoryState, index: usize) -> impl IntoView {
                     is_pending
                 />
             </Show>
-            {keyed_list(move || 0..log_count.get(), move |column| view! {
+            <For each=move || 0..log_count.get() key=|column| *column let:column>
                 <ReplicaCellView
                     name=Signal::derive(move || state.log_names.read().get(column).cloned().unwrap_or_default())
                     cell=Signal::derive(move || row.read().replicas.get(column).cloned().unwrap_or_default())
                     folded_role=folded_role(column).into()
                     is_pending
                 />
-            })}
+            </For>
             <Show when=move || state.shows(Panel::Visibility)>
                 <ClientCellView
                     name=say!(text, ClusterConsumer)

@@ -14,7 +14,6 @@ use leptos::prelude::*;
 
 use super::state::Game;
 use crate::browser::{IS_IN_BROWSER, click, focus};
-use crate::components::keyed_list::keyed_list;
 use crate::i18n::use_text;
 
 /// A move that a challenge offers as a button, such as crashing broker 2. `script` is `action` as a
@@ -134,5 +133,5 @@ pub fn MoveButtons(game: Game, moves: Vec<AllowedMove>) -> impl IntoView {
         focus::keep_in(".cl-actions, .lesson-buttons", &["button"]);
         (0..offered.read().len()).rev()
     };
-    keyed_list(slots, button)
+    view! { <For each=slots key=|slot| *slot children=button /> }
 }
