@@ -102,6 +102,13 @@ test("attributes choose the diagrams, toggles, time range, theme and height", as
   await expect(playhead(inside)).toHaveAttribute("aria-valuetext", "560 ms");
 });
 
+test("a wide running figure has its legend below the consumer's line", async ({ page }) => {
+  await open(page, "embed.html?script=at_0ms_traffic_every_500ms_for_40s&v=1&buttons=crash");
+  const consumer = await page.locator('[data-node="consumer"]').boundingBox();
+  const legend = await page.locator(".cl-key").boundingBox();
+  expect(legend!.y).toBeGreaterThanOrEqual(consumer!.y + consumer!.height - 1);
+});
+
 test("a recording autoplays in the cluster view, in a sandbox, under a strict policy", async ({ page, site }) => {
   const lab = site.lab(`recording="acks-1-lost-on-crash.elr" show="cluster" controls="none" autoplay sandbox="allow-scripts"`);
   const { origin } = new URL(site.at("."));
