@@ -125,13 +125,10 @@ fn cause_by_sentence((mut letter, cause): CauseOfRun) -> impl IntoView {
         sentences,
         is_counting,
     } = cause;
-    let sentences = sentences.into_iter().enumerate().map(|(index, words)| {
+    let sentences = text.sentence_parts(sentences).into_iter().map(|words| {
         let letter = letter
             .take()
             .map(|letter| view! { <b class="run-letter">{letter}</b>" " });
-        // A later one brings the space that the language puts before it.
-        let previous = (index > 0).then(String::new);
-        let words = text.sentences(previous.into_iter().chain([words]));
         let sentence = with_non_breaking_durations(&words);
         view! { <span class="sentence">{letter}{sentence}</span> }
     });

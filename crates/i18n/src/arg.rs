@@ -235,6 +235,11 @@ pub fn either(text: &Text, items: Vec<String>) -> String {
     join_with_conjunction(text, items, Key::ListEither)
 }
 
+/// Joins brokers as `1, 2 or 3`.
+pub fn either_broker(text: &Text, brokers: &BrokerSet) -> String {
+    either(text, broker_names(text, brokers.iter()))
+}
+
 fn join_with_conjunction(text: &Text, mut items: Vec<String>, conjunction: Key) -> String {
     let last = items.pop();
     let front = (!items.is_empty()).then(|| text.join(Key::ListMore, &mut items.into_iter()));

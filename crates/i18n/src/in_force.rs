@@ -1,7 +1,6 @@
 //! Notes on settings that have no effect, or whose effect differs from their configured value.
 
 use highwater_core::kafka::map::Set;
-
 use highwater_core::kafka::record::Payload;
 use highwater_core::kafka::settings::Acks;
 use highwater_core::scenario::value::{Action, Produce, Scenario};

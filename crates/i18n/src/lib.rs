@@ -118,6 +118,16 @@ impl Text {
         self.join(Key::Sentences, &mut all.into_iter())
     }
 
+    /// The parts of [`sentences`](Text::sentences), for a page that folds them one by one. Each but
+    /// the first begins with the separator.
+    pub fn sentence_parts(&self, all: Vec<String>) -> Vec<String> {
+        let part = |(index, sentence)| match index {
+            0 => sentence,
+            _ => self.sentences([String::new(), sentence]),
+        };
+        all.into_iter().enumerate().map(part).collect()
+    }
+
     /// Joins items with a translated separator. `pair` is a message such as `{a}, {b}`. The
     /// iterator is `dyn` to keep the Wasm binary small.
     pub(crate) fn join(&self, pair: Key, items: &mut dyn Iterator<Item = String>) -> String {

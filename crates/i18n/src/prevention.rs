@@ -1,7 +1,6 @@
 //! Describes the changes of settings that prevent a run's damage, such as data loss, and the side
 //! effects of each change.
 
-use highwater_core::kafka::ids::Millis;
 use highwater_summary::Service;
 use highwater_summary::answer::Data;
 use highwater_summary::prevention::{
@@ -300,14 +299,14 @@ fn describe_slowdown(text: &Text, traffic: Traffic, how: Slowdown) -> String {
         Slowdown::Outage { before, after } => {
             let time = match before.0 {
                 0 => duration(after),
-                _ => describe_duration_change(text, [before, after]),
+                _ => say!(
+                    text,
+                    CostInsteadOf,
+                    time = duration(after),
+                    before = duration(before)
+                ),
             };
             say!(text, CostStop, traffic, time)
         }
     }
-}
-
-fn describe_duration_change(text: &Text, times: [Millis; 2]) -> String {
-    let [before, time] = times.map(duration);
-    say!(text, CostInsteadOf, time, before)
 }

@@ -165,8 +165,7 @@ fn describe_clients(text: &Text, session: &Session, result: Part) -> String {
 fn reply(text: &Text, session: &Session, flip: &Flip, result: Part) -> Vec<String> {
     let run = session.compared().map_or(session.result(), |b| &b.result);
     let is_bad = run.results(session.present()).severity(result) >= Severity::Warning;
-    let mut effects = flip.gain().into_iter().chain(flip.price());
-    let cause = if is_bad && effects.all(|it| it.part() != result) {
+    let cause = if is_bad && flip.gain_and_price().all(|it| it.part() != result) {
         main_statement(text, session, run)
     } else {
         None

@@ -67,6 +67,11 @@ impl Flip {
         self.first_that_is(RelativeOutcome::Worse)
     }
 
+    /// The effects that a reply tells.
+    pub fn gain_and_price(&self) -> impl Iterator<Item = Effect> {
+        self.gain().into_iter().chain(self.price())
+    }
+
     fn first_that_is(&self, outcome: RelativeOutcome) -> Option<Effect> {
         let mut effects = self.effects.iter().copied();
         effects.find(|effect| effect.outcome() == outcome)
@@ -80,8 +85,7 @@ impl Flip {
     /// Whether the gain or the price has a count or a duration that can grow with each tick of live
     /// play.
     pub fn can_grow(&self) -> bool {
-        let mut effects = self.gain().into_iter().chain(self.price());
-        effects.any(|effect| match effect {
+        self.gain_and_price().any(|effect| match effect {
             Effect::Harm { after, .. } | Effect::FailedSends { after, .. } => after > 0,
             Effect::Service { after, .. } => matches!(after, Interruption::Stopped(Some(_))),
             Effect::Leader(_) | Effect::Acks(_) | Effect::Copies { .. } => false,

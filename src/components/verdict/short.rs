@@ -49,18 +49,11 @@ pub fn ShortVerdict(answer: Memo<ShortAnswer>, children: Children) -> impl IntoV
     // Each sentence has its own element, so that a figure can fold it.
     let sentences = Memo::new(move |_| answer.read().reason.clone());
     let reason = move || {
-        let sentence = |(index, words): (usize, String)| {
-            // A later one brings the space that the language puts before it.
-            let previous = (index > 0).then(String::new);
-            let words = text.sentences(previous.into_iter().chain([words]));
+        let sentence = |words: String| {
             view! { <span class="sentence">{with_non_breaking_durations(&words)}</span> }
         };
-        sentences
-            .get()
-            .into_iter()
-            .enumerate()
-            .map(sentence)
-            .collect_view()
+        let parts = text.sentence_parts(sentences.get());
+        parts.into_iter().map(sentence).collect_view()
     };
     let is_counting = move || lab.is_live.get() && answer.read().is_counting;
     // `Announcements` speaks for a result that counts up.

@@ -49,17 +49,15 @@ pub fn tab_id(tab: Tab) -> String {
 pub fn Panels() -> impl IntoView {
     let page = use_page();
 
-    let content = move || {
-        match page.panel.get() {
+    let content = move || match page.panel.get() {
         Tab::Timeline(TimelineView::Charts) => view! { <ChartsView folds_gap=true /> }.into_any(),
-        Tab::Timeline(_) => {
-            view! { <Timelines has_switch=false folds_legend=true opens_at_playhead=true names_runs=true /> }
-                .into_any()
+        Tab::Timeline(_) => view! {
+            <Timelines has_switch=false folds_legend=true opens_at_playhead=true names_runs=true />
         }
+        .into_any(),
         Tab::Messages => view! { <MessagesView /> }.into_any(),
         Tab::Script => view! { <ScriptView /> }.into_any(),
         Tab::Details(_) => view! { <DetailsTab /> }.into_any(),
-    }
     };
 
     view! {

@@ -1,8 +1,7 @@
 //! How far a follower's HW and LEO are behind the leader's, over time.
 
-use highwater_core::kafka::map::Map;
-
 use highwater_core::kafka::ids::{BrokerId, Millis};
+use highwater_core::kafka::map::Map;
 use highwater_summary::answer::Period;
 use highwater_summary::{LONG_WAIT, NOTICEABLE};
 

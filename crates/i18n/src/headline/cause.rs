@@ -5,7 +5,7 @@ use highwater_summary::{
     Candidacy, Exclusion, ExclusionReason, FollowerFault, Timeout, WaitCause, WaitReason,
 };
 
-use crate::arg::{broker_list, either};
+use crate::arg::{broker_list, either_broker};
 use crate::impact::duration;
 use crate::{Text, kafka_names, say};
 
@@ -268,10 +268,7 @@ fn awaited_brokers(
     candidacy: Candidacy,
     all_needed: &BrokerSet,
 ) -> Option<String> {
-    let brokers = either(
-        text,
-        awaited.iter().map(|id| text.broker_name(id)).collect(),
-    );
+    let brokers = either_broker(text, awaited);
     Some(match candidacy {
         Candidacy::LastKnownLeader(_) => {
             say!(text, AwaitedCrashedElr, brokers = broker_list(all_needed))

@@ -4,7 +4,7 @@ use highwater_core::kafka::ids::BrokerId;
 use highwater_summary::{CommitObstacle, LossFinding, Succession};
 
 use super::{cause, failure};
-use crate::arg::{Arg, broker_list, either};
+use crate::arg::{Arg, broker_list, either_broker};
 use crate::impact::duration;
 use crate::warnings::describe_start_gap;
 use crate::{Key, Text, say};
@@ -21,13 +21,12 @@ pub fn describe(text: &Text, finding: &LossFinding) -> Vec<String> {
             keepers,
             records,
         } => {
-            let others = candidates.iter().map(|id| text.broker_name(id));
             say!(
                 text,
                 MissingOnCandidates,
                 brokers = broker_list(keepers),
                 records = names(records),
-                others = either(text, others.collect())
+                others = either_broker(text, candidates)
             )
         }
         LossFinding::OnlyOnStaleLeader { broker, records } => {

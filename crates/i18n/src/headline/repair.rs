@@ -15,7 +15,7 @@ use highwater_core::kafka::ids::BrokerId;
 use highwater_summary::Repair;
 use highwater_summary::prevention::Traffic;
 
-use crate::arg::{broker_list, either, list};
+use crate::arg::{broker_list, either_broker, list};
 use crate::{Text, say};
 
 pub fn must_recover(text: &Text, repair: &Repair) -> String {
@@ -90,8 +90,7 @@ fn links_of(text: &Text, repair: &Repair, broker: BrokerId) -> Option<String> {
 fn some_of(text: &Text, repair: &Repair, is_alone: bool) -> String {
     let (n, brokers) = (repair.needed, &repair.some_of);
     if n == 1 && is_alone {
-        let names = brokers.iter().map(|id| text.broker_name(id));
-        say!(text, RepairAnyOf, brokers = either(text, names.collect()))
+        say!(text, RepairAnyOf, brokers = either_broker(text, brokers))
     } else {
         say!(text, RepairSomeOf, n, brokers = broker_list(brokers))
     }

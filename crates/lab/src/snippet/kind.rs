@@ -12,8 +12,7 @@ use highwater_summary::Part;
 use highwater_summary::answer::Answer;
 use highwater_summary::trial::SettingsChange;
 
-use crate::link::Playhead;
-use crate::link::Tab;
+use crate::link::{Playhead, Tab};
 use crate::session::{Session, views};
 use crate::toggle::Toggle;
 

@@ -1,14 +1,13 @@
 //! Findings about sends that were not acknowledged, in terms of the error that the application
 //! receives.
 
-use highwater_core::kafka::map::Set;
 use std::cmp::Reverse;
 
 use highwater_core::kafka::cause::{Quantity, Rule, Value};
 use highwater_core::kafka::error::KafkaError;
 use highwater_core::kafka::event::{Event, EventKind, Outcome};
 use highwater_core::kafka::ids::{Millis, SendId};
-use highwater_core::kafka::map::Map;
+use highwater_core::kafka::map::{Map, Set};
 use highwater_core::kafka::settings::ProducerMetadata;
 use highwater_core::sim::RecordVerdict;
 use highwater_core::sim::impact::{Blocker, Delivery, Write};

@@ -1,8 +1,7 @@
 //! Chooses the brokers and zones of a partition's replicas.
 
-use highwater_core::kafka::map::Map;
-
 use highwater_core::kafka::ids::BrokerId;
+use highwater_core::kafka::map::Map;
 use highwater_core::kafka::settings::Settings;
 use highwater_core::scenario::{Script, names};
 

@@ -102,7 +102,7 @@ fn check(flip: &Flip, before: &Side<'_>, after: &Side<'_>) -> Result<(), &'stati
     {
         return Err("appears although no tile differs");
     }
-    for effect in flip.gain().into_iter().chain(flip.price()) {
+    for effect in flip.gain_and_price() {
         effects::check(effect, before, after)?;
     }
 

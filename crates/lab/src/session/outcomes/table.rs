@@ -5,7 +5,6 @@
 //! with the settings of its row and its column.
 
 use highwater_core::kafka::map::Set;
-
 use highwater_core::scenario::names;
 use highwater_diagram::outcomes::{OutcomeCell, OutcomeHeading, OutcomeTable};
 use highwater_diagram::part::{FigurePart, Parts};

@@ -2,7 +2,7 @@
 
 use highwater_core::kafka::ids::{BrokerId, BrokerSet};
 use highwater_core::kafka::settings::{Acks, Settings};
-use highwater_i18n::arg::{broker_list, either};
+use highwater_i18n::arg::{broker_list, either_broker};
 use highwater_i18n::headline::{cause_clause, present_clause};
 use highwater_i18n::keys::slot;
 use highwater_i18n::prevention::traffic_name;
@@ -192,8 +192,7 @@ impl Wording<'_> {
         let which = if needed == brokers.len() {
             say!(text, NowAllOf, brokers = broker_list(brokers))
         } else if needed == 1 {
-            let names = brokers.iter().map(|id| text.broker_name(id));
-            say!(text, NowAnyOf, brokers = either(text, names.collect()))
+            say!(text, NowAnyOf, brokers = either_broker(text, brokers))
         } else {
             say!(text, NowSomeOf, n = needed, brokers = broker_list(brokers))
         };
