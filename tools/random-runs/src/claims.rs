@@ -109,6 +109,13 @@ impl SummarizedRun {
         brokers.any(|it| it.fetch_delay.plus(it.fetch_delay) > lag_limit)
     }
 
+    /// Whether a replaced leader still leads at the end. Its acks say nothing about a later send,
+    /// because the producer leaves it with its next metadata refresh.
+    fn has_replaced_leader(&self) -> bool {
+        let last = self.summary.index.last();
+        last.leaders.iter().any(|id| last.replaced.contains(id))
+    }
+
     /// Whether the script itself tested writes after its last fault, by ending with a send like
     /// those of [`Self::probe_send_step`]. Trailing checks and waits are ignored.
     fn ends_with_ordinary_send(&self) -> bool {
@@ -203,6 +210,7 @@ fn check_write_recovery(before: &SummarizedRun, after: &SummarizedRun) -> Result
     let has_ended = !endless
         && !answer.writes.has_ongoing_outage()
         && before.ends_with_ordinary_send()
+        && !before.has_replaced_leader()
         && !before.has_borderline_follower();
     if endless && is_written {
         return Err("writes are said to stay stopped, but a later send succeeds".to_owned());

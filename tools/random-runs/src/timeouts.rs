@@ -55,7 +55,8 @@ pub fn check_deciding_timeouts_are_named(case: &Case) -> Result<u64, String> {
             .events
             .iter()
             .filter(|event| (start..=end).contains(&event.at))
-            .filter(|event| !is_proposal_of_replaced_leader(&before.run, event));
+            .filter(|event| !is_proposal_of_replaced_leader(&before.run, event))
+            .filter(|event| !is_refusal_that_outlasts(&before.run, event, end));
         let mut fired: Vec<_> = during
             .filter_map(|event| timeout_behind(event, &case.settings))
             .collect();
@@ -115,6 +116,24 @@ fn is_proposal_of_replaced_leader(run: &Run, event: &Event) -> bool {
     };
     let state = run.at(Instant::end_of(event.at));
     state.cluster().controller.partition.leader != Some(leader)
+}
+
+/// Whether `event` refuses a broker that has still not registered at `end`. Its old session has then
+/// not run out, so something else ended the outage.
+fn is_refusal_that_outlasts(run: &Run, event: &Event, end: Millis) -> bool {
+    let EventKind::RegistrationRefused {
+        broker: refused, ..
+    } = event.kind
+    else {
+        return false;
+    };
+    let mut later = run
+        .events
+        .iter()
+        .filter(|it| (event.at..=end).contains(&it.at));
+    !later.any(
+        |it| matches!(it.kind, EventKind::BrokerRegistered { broker, .. } if broker == refused),
+    )
 }
 
 /// The changes of the partition before time `at`.

@@ -2,7 +2,9 @@
 
 use highwater_core::scenario::parse;
 use random_runs::Case;
-use random_runs::claims::{check_outage_lengths, check_settings_named_as_cause};
+use random_runs::claims::{
+    check_outage_lengths, check_recovery_claims, check_settings_named_as_cause,
+};
 use random_runs::findings::check_findings;
 use random_runs::findings::flips::check_flips;
 use random_runs::prevention::check_prevention_advice;
@@ -900,5 +902,59 @@ fn a_replica_that_is_being_added_is_not_counted_as_in_sync() {
          after 36.546s unfence 3
          then hold-metadata 1
          after 2.886s reassign 3,2,4",
+    );
+}
+
+#[test]
+fn the_acks_of_a_replaced_leader_promise_no_later_ack() {
+    assert_passes(
+        check_recovery_claims,
+        "set acks=1
+         set client=java
+         after 180s produce
+         after 180s produce
+         then isolate 1
+         after 180s produce
+         after 15s blackhole 2
+         after 0ms kill-controller
+         after 1s produce",
+    );
+}
+
+#[test]
+fn a_send_to_a_named_broker_is_promised_no_timer() {
+    assert_passes(
+        check_present_causes,
+        "set retries=3
+         set retry.backoff.max.ms=0
+         set settle=1ms
+         after 334ms produce 4 to=2
+         then blackhole 2",
+    );
+}
+
+#[test]
+fn writes_stop_while_the_hw_waits_for_a_stalled_follower_outside_the_isr() {
+    assert_passes(
+        check_outage_lengths,
+        "set client=java
+         after 0ms traffic every 250ms for 30s
+         after 3.675s blackhole 2
+         after 7.3s pause-fetch 2
+         after 14.257s heal 2",
+    );
+}
+
+#[test]
+fn a_session_that_outlasts_the_outage_did_not_decide_it() {
+    assert_passes(
+        check_deciding_timeouts_are_named,
+        "set replicas=3,1,2
+         set replica.lag.time.max.ms=400
+         set replica.fetch.wait.max.ms=5000
+         set link.latency=40ms
+         after 3.878s kill 1
+         after 0ms traffic every 250ms for 250ms
+         after 1.644s start 1",
     );
 }

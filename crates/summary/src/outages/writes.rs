@@ -86,7 +86,12 @@ fn outage_gaps(
         .collect();
     let mut blocked = blocked_producer_intervals(facts, writes, &unavailable, stalls, &too_slow);
     let served = stale_leader::serving_writes(facts);
-    let faults = [stalls, &too_slow].concat();
+    let faults = [
+        stalls,
+        &too_slow,
+        &waits_for_stalled_follower(facts, writes),
+    ]
+    .concat();
 
     // A stall that prolongs an outage can join it to a later one, whose end is then checked too.
     let mut gaps = loop {
@@ -292,12 +297,29 @@ fn stalled_follower_intervals(facts: Facts<'_>) -> Vec<Interval> {
     let counts_pauses = waits_for_followers(facts);
     facts.index.spans(|status: &ClusterStatus| {
         let followers = status.leader_isr.without(status.partition.leader?);
-        let is_stalled = |id: &_| {
-            status.cannot_reach_leader(*id) || (counts_pauses && status.paused.contains(*id))
-        };
-        let stalled: BrokerSet = followers.iter().filter(is_stalled).collect();
+        let stalled = stalled_among(&followers, status, counts_pauses);
         (!stalled.is_empty()).then_some(Blocker::Followers(stalled))
     })
+}
+
+/// The periods in which a send waited for a follower that cannot fetch. That follower need not be in
+/// the ISR: the leader's HW also waits for one that caught up recently.
+fn waits_for_stalled_follower(facts: Facts<'_>, writes: &[&Write]) -> Vec<Interval> {
+    let counts_pauses = waits_for_followers(facts);
+    let mut waits = intervals_of_waits(writes.iter().flat_map(|write| &write.ack));
+    waits.retain(|wait| {
+        let Blocker::Followers(followers) = &wait.by else {
+            return false;
+        };
+        !stalled_among(followers, facts.index.at(wait.start), counts_pauses).is_empty()
+    });
+    waits
+}
+
+fn stalled_among(followers: &BrokerSet, status: &ClusterStatus, counts_pauses: bool) -> BrokerSet {
+    let is_paused = |id| counts_pauses && status.paused.contains(id);
+    let is_stalled = |id: &_| status.cannot_reach_leader(*id) || is_paused(*id);
+    followers.iter().filter(is_stalled).collect()
 }
 
 /// The periods in which a follower's fault would have held up an `acks=all` send, even if the

@@ -79,9 +79,12 @@ impl PresentCause {
         let is_due = |ending: &Ending| {
             !matches!(ending, Ending::LagLimit(_)) || result.history().has_waiting_record(now)
         };
+        // A send with `to=` goes to the same broker on every attempt.
+        let mut calls = result.run.last().cluster().producer.calls.iter();
+        let producer_can_move = !calls.any(|call| call.called_at <= now && call.to.is_some());
         let cause = |(traffic, reason): (Traffic, &WaitReason)| PresentCause {
             traffic,
-            ending: Ending::of(reason, status, settings).filter(is_due),
+            ending: Ending::of(reason, status, settings, producer_can_move).filter(is_due),
             reason: reason.clone(),
         };
         causes.into_iter().map(cause).collect()
@@ -94,10 +97,17 @@ fn is_same_cause(writes: &WaitReason, reads: &WaitReason) -> bool {
 }
 
 impl Ending {
-    fn of(reason: &WaitReason, status: &ClusterStatus, settings: &Settings) -> Option<Ending> {
+    fn of(
+        reason: &WaitReason,
+        status: &ClusterStatus,
+        settings: &Settings,
+        producer_can_move: bool,
+    ) -> Option<Ending> {
         // Giving up on a broker helps a client only if it can then go to a working leader.
-        let producer =
-            |timeout| reaches_leader(status, Node::Producer).then_some(Ending::Timer(timeout));
+        let producer = |timeout| {
+            (producer_can_move && reaches_leader(status, Node::Producer))
+                .then_some(Ending::Timer(timeout))
+        };
         let consumer = |timeout| {
             let can_move = settings.consumer_reads_from.is_none();
             (can_move && reaches_leader(status, Node::Consumer)).then_some(Ending::Timer(timeout))
