@@ -24,22 +24,28 @@ pub(super) fn explain(facts: Facts<'_>, difference: &LogDifference) -> Vec<Recor
     [who].into_iter().chain(why).collect()
 }
 
-/// Blames the release's way of truncating, if the first release with a newer one ends with equal
-/// logs.
+/// Blames the release's way of truncating, if a newer way would have left equal logs. The finding
+/// names the flaw that the first such way removed.
+///
+/// A run on 0.10 whose logs differ on 0.11 too, but not on 2.0, gets the flaw that KIP-279 removed.
 fn old_truncation_rule(facts: Facts<'_>, difference: &LogDifference) -> Option<RecordFinding> {
-    let rule = |release: &Release| Rules::of_release(*release).truncation;
+    let truncation = |release: &Release| Rules::of_release(*release).truncation;
     let own = facts.settings().rules.truncation;
-    let mut newer: Vec<Release> = Release::all().filter(|it| rule(it) > own).collect();
-    newer.dedup_by_key(|it| rule(it));
 
-    let fix = newer
+    // The first release of each newer way, oldest first.
+    let mut newer: Vec<Release> = Release::all().filter(|it| truncation(it) > own).collect();
+    newer.dedup_by_key(|it| truncation(it));
+
+    let first_fixed = newer
         .into_iter()
         .find(|release| ends_with_equal_logs(facts, *release, difference))?;
-    Some(match rule(&fix) {
-        Truncation::LeaderEpochAndOffset => RecordFinding::KeptUnknownEpoch,
-        Truncation::InFetch => RecordFinding::UncheckedFetches,
-        Truncation::HighWatermark | Truncation::LeaderEpoch => RecordFinding::UncomparedEpochs,
-    })
+    match truncation(&first_fixed) {
+        // The oldest way is newer than none.
+        Truncation::HighWatermark => None,
+        Truncation::LeaderEpoch => Some(RecordFinding::UncomparedEpochs),
+        Truncation::LeaderEpochAndOffset => Some(RecordFinding::KeptUnknownEpoch),
+        Truncation::InFetch => Some(RecordFinding::UncheckedFetches),
+    }
 }
 
 fn ends_with_equal_logs(facts: Facts<'_>, release: Release, difference: &LogDifference) -> bool {

@@ -108,7 +108,8 @@ pub fn without_invalid(mut text: String) -> String {
 /// Moves each time and offset that an edit has put out of range to its bound. That changes no run:
 /// an overdue step begins as soon as it can, and a `keep` beyond the log's end drops nothing.
 ///
-/// If a click ends the traffic after 6 sends, a later `power-loss 3 keep=19` gets `keep=6`.
+/// If a click ends the traffic after 6 sends, a later `power-loss 3 keep=19` gets `keep=6`. The
+/// bounds depend on the whole script, so they come from the parser's errors.
 pub fn within_bounds(text: &str) -> String {
     let mut lines: Vec<_> = text.split_inclusive('\n').map(str::to_owned).collect();
     // A later time can raise the bound of the lines below it.
