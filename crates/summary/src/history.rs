@@ -58,7 +58,7 @@ impl History {
             index: &summary.index,
             verdict,
             impact,
-            failures: &SendFailure::of_sends(&run.events),
+            failures: &summary.failures,
         };
         let duplicated = verdict
             .records
@@ -81,7 +81,7 @@ impl History {
         History {
             losses: explain_each_loss(facts, &summary.losses),
             duplicated: duplicated.collect(),
-            copies: Copies::at_each_ack(run, verdict, impact, &summary.index),
+            copies: Copies::at_each_ack(facts),
             failed: failed.collect(),
             stale_writes: stale_writes(facts, &summary.losses),
             writes: ServiceHistory::new(facts, summary, Service::Writes, unacked),

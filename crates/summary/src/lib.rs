@@ -51,6 +51,8 @@ mod timeout;
 pub mod trial;
 mod waits;
 
+use highwater_core::kafka::ids::SendId;
+use highwater_core::kafka::map::Map;
 use highwater_core::sim::{self, Impact, Run, Verdict};
 
 pub use answer::{Answer, AnswerJson, Part};
@@ -118,17 +120,19 @@ pub struct Summary {
     pub delays: ClientDelays,
     /// The run's effect on the application's data, copies, writes and reads.
     pub answer: Answer,
+    failures: Map<SendId, SendFailure>,
 }
 
 impl Summary {
     fn new(run: &Run, verdict: &Verdict, impact: &Impact) -> Summary {
         let index = RunIndex::new(run);
+        let failures = SendFailure::of_sends(&run.events);
         let facts = Facts {
             run,
             index: &index,
             verdict,
             impact,
-            failures: &SendFailure::of_sends(&run.events),
+            failures: &failures,
         };
         let mut outages = ServiceOutages::new(facts);
         let waits = Waits::new(facts, &outages);
@@ -143,6 +147,7 @@ impl Summary {
             outages,
             waits,
             index,
+            failures,
         }
     }
 }

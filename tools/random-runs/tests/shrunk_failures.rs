@@ -958,3 +958,14 @@ fn a_session_that_outlasts_the_outage_did_not_decide_it() {
          after 1.644s start 1",
     );
 }
+
+#[test]
+fn the_loss_of_initial_records_alone_has_a_cause() {
+    assert_passes(
+        check_present_causes,
+        "set replicas=3,4,1,2
+         start leader=4 epoch=1 partition-epoch=4 isr=1,2,4
+           broker 3 log=0:40 hw=30
+           broker 2 log=0:8 hw=1",
+    );
+}

@@ -5,11 +5,10 @@ use highwater_core::kafka::ids::{BrokerId, EventId, LeaderEpoch, Offset};
 use highwater_core::kafka::map::Map;
 use highwater_core::kafka::record::{Batch, Payload};
 use highwater_core::kafka::settings::Acks;
-use highwater_core::sim::{Impact, Run, Verdict};
 
 use super::ack::Ack;
+use crate::Severity;
 use crate::facts::Facts;
-use crate::{RunIndex, SendFailure, Severity};
 
 /// How well the run's least replicated record was replicated when the leader acknowledged it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -25,19 +24,7 @@ pub struct Copies {
 
 impl Copies {
     /// The copies at each ack of a run, with the event in which the producer received that ack.
-    pub fn at_each_ack(
-        run: &Run,
-        verdict: &Verdict,
-        impact: &Impact,
-        index: &RunIndex,
-    ) -> Vec<(EventId, Copies)> {
-        let facts = Facts {
-            run,
-            index,
-            verdict,
-            impact,
-            failures: &SendFailure::of_sends(&run.events),
-        };
+    pub(crate) fn at_each_ack(facts: Facts<'_>) -> Vec<(EventId, Copies)> {
         let acks = copies_at_each_ack(facts).into_iter();
         acks.map(|(copies, ack)| (ack.received, copies)).collect()
     }

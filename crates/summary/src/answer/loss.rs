@@ -116,8 +116,11 @@ pub fn explain_losses(facts: Facts<'_>, lost: &[u64]) -> Vec<LossFinding> {
 /// Explains the run's losses one by one, in the order in which they were complete.
 pub fn explain_each_loss(facts: Facts<'_>, all: &losses::Losses) -> Vec<LossCauses> {
     let lost: Vec<u64> = all.records.iter().map(|(_, record)| *record).collect();
-    let losses = Losses::new(facts, &lost);
+    if lost.is_empty() && all.unnamed.is_empty() {
+        return Vec::new();
+    }
 
+    let losses = Losses::new(facts, &lost);
     let mut explained = Vec::new();
     for group in losses.group_by_cause(&lost) {
         // An election loses its records at once. A producer that writes to the wrong place loses
