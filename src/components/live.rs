@@ -21,6 +21,8 @@ pub struct Cause {
     pub sentences: Vec<String>,
     /// Whether a count in the words grows with every send. Screen readers must not hear each one.
     pub is_counting: bool,
+    /// Whether the words are the reply to a flip.
+    pub is_reply: bool,
 }
 
 /// A cause, with the letter of its run if compared runs have different ones.
@@ -44,6 +46,7 @@ pub fn use_causes() -> Memo<Vec<CauseOfRun>> {
     let of_whole_run = move |side| Cause {
         sentences: main_sentences(&text.get(), lab.result(side).answer()),
         is_counting: false,
+        is_reply: false,
     };
     let of_present = move |side, now| {
         let text = &text.get();
@@ -54,6 +57,7 @@ pub fn use_causes() -> Memo<Vec<CauseOfRun>> {
         Cause {
             sentences: present.cause().into_iter().chain(ending).collect(),
             is_counting: present.is_counting(),
+            is_reply: false,
         }
     };
 
@@ -61,12 +65,11 @@ pub fn use_causes() -> Memo<Vec<CauseOfRun>> {
     Memo::new(move |_| {
         let present = lab.present.get();
         let text = &text.get();
-        let reply = lab.with_content(|session| session.flip_reply(text));
-        if !reply.is_empty() {
+        if let Some(flip) = lab.with_content(Session::flip) {
             let reply = Cause {
-                sentences: reply,
-                is_counting: present.is_some()
-                    && lab.peek(Session::flip).is_some_and(|it| it.can_grow()),
+                sentences: lab.peek(|session| session.describe_flip(text, &flip)),
+                is_counting: present.is_some() && flip.can_grow(),
+                is_reply: true,
             };
             return vec![(None, reply)];
         }
@@ -124,6 +127,7 @@ fn cause_by_sentence((mut letter, cause): CauseOfRun) -> impl IntoView {
     let Cause {
         sentences,
         is_counting,
+        ..
     } = cause;
     let sentences = text.sentence_parts(sentences).into_iter().map(|words| {
         let letter = letter

@@ -29,16 +29,11 @@ pub fn NoEffectRemark() -> impl IntoView {
 
 /// Follows the reply to a change that the reader has made here.
 #[component]
-pub fn UndoFlip() -> impl IntoView {
+pub fn UndoFlip(#[prop(into)] has_reply: Signal<bool>) -> impl IntoView {
     let lab = use_lab();
-    let is_offered = Memo::new(move |_| {
-        lab.present.track();
-        lab.with_content(|it| {
-            it.run_before_change().is_some() && it.can_undo() && it.flip().is_some()
-        })
-    });
+    let can_undo = lab.select(|it| it.run_before_change().is_some() && it.can_undo());
     view! {
-        <Show when=move || is_offered.get()>
+        <Show when=move || has_reply.get() && can_undo.get()>
             <button type="button" class="link" id=UNDO_BUTTON_ID on:click=move |_| lab.dispatch(Command::Undo)>
                 {say!(use_text(), Undo)}
             </button>" "

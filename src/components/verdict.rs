@@ -53,6 +53,7 @@ fn Explanation(progress: Memo<Option<Progress>>) -> impl IntoView {
     let lab = use_lab();
     let has_errors = lab.select(|session| !session.errors().is_empty());
     let causes = use_causes();
+    let has_reply = Memo::new(move |_| causes.read().iter().any(|(_, it)| it.is_reply));
     let is_open = RwSignal::new(false);
 
     let text = use_text();
@@ -71,7 +72,7 @@ fn Explanation(progress: Memo<Option<Progress>>) -> impl IntoView {
                 {say!(use_text(), EndResult)}
             </small>
             {move || causes.get().into_iter().map(line).collect_view()}
-            <UndoFlip />
+            <UndoFlip has_reply />
             <Disclosure is_open />
             <div class="verdict-full" hidden=move || !is_open.get()><Findings /></div>
         </div>

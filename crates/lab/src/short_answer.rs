@@ -23,6 +23,8 @@ pub struct ShortAnswer {
     pub reason: Vec<String>,
     /// Whether a count in the reason grows as live play goes on. Screen readers must not hear each.
     pub is_counting: bool,
+    /// Whether the session has a [flip](Session::flip).
+    pub has_reply: bool,
 }
 
 impl ShortAnswer {
@@ -45,6 +47,7 @@ impl ShortAnswer {
             clients: describe_clients(text, session, part),
             reason,
             is_counting: is_counting(text, session, flip.as_ref()),
+            has_reply: flip.is_some(),
         }
     }
 
@@ -72,11 +75,13 @@ impl ShortAnswer {
             clients: String::new(),
             reason,
             is_counting: is_counting(text, session, flip.as_ref()),
+            has_reply: flip.is_some(),
         }
     }
 }
 
-/// Chooses the tile that is the result.
+/// Chooses the tile that is the result: a red one, else the one that `flip` changed most, else an
+/// amber one. In live play it is harm to the data, else a client that is stopped now.
 fn main_part(session: &Session, flip: Option<&Flip>) -> Part {
     let present = session.present();
     let runs: Vec<Results> = session.runs().map(|it| it.results(present)).collect();
@@ -119,6 +124,7 @@ fn headline(
         return tile.line(text);
     }
 
+    // A loss that the last change of settings left alone reads "Still 14 records lost".
     let n = results.harms.count(Harm::Lost);
     let lost_before = || {
         let before = session.run_before_change()?.results(session.present());

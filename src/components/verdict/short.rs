@@ -55,6 +55,7 @@ pub fn ShortVerdict(answer: Memo<ShortAnswer>, children: Children) -> impl IntoV
         let parts = text.sentence_parts(sentences.get());
         parts.into_iter().map(sentence).collect_view()
     };
+    let has_reply = Memo::new(move |_| answer.read().has_reply);
     let is_counting = move || lab.is_live.get() && answer.read().is_counting;
     // `Announcements` speaks for a result that counts up.
     let results_live = move || lab.is_live.get().then_some("off");
@@ -78,7 +79,7 @@ pub fn ShortVerdict(answer: Memo<ShortAnswer>, children: Children) -> impl IntoV
                 >
                     {reason}
                 </span>
-                " "<UndoFlip />{children()}
+                " "<UndoFlip has_reply />{children()}
             </p>
         </div>
     }

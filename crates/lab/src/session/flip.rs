@@ -56,7 +56,8 @@ impl Session {
         flip.map_or_default(|flip| self.describe_flip(text, &flip))
     }
 
-    pub(crate) fn describe_flip(&self, text: &Text, flip: &Flip) -> Vec<String> {
+    /// The sentences that explain `flip`, which must be [`Session::flip`].
+    pub fn describe_flip(&self, text: &Text, flip: &Flip) -> Vec<String> {
         let Some(runs) = self.flipped_runs() else {
             return Vec::new();
         };
