@@ -242,8 +242,21 @@ pub fn use_lab() -> Lab {
 pub fn shared_memo<T: Send + Sync + ?Sized + 'static>(
     compute: impl Fn() -> Arc<T> + Send + Sync + 'static,
 ) -> Memo<Arc<T>> {
-    Memo::new_with_compare(
-        move |_| compute(),
-        |old, new| old.zip(new).is_none_or(|(old, new)| !Arc::ptr_eq(old, new)),
-    )
+    Memo::new_with_compare(move |_| compute(), is_replaced)
+}
+
+/// Follows a [`shared_memo`], but neither recomputes it nor changes while `is_frozen`.
+pub fn frozen_while<T: Send + Sync + ?Sized + 'static>(
+    is_frozen: Memo<bool>,
+    source: Memo<Arc<T>>,
+) -> Memo<Arc<T>> {
+    let value = move |old: Option<&Arc<T>>| match (is_frozen.get(), old) {
+        (true, Some(old)) => old.clone(),
+        _ => source.get(),
+    };
+    Memo::new_with_compare(value, is_replaced)
+}
+
+fn is_replaced<T: ?Sized>(old: Option<&Arc<T>>, new: Option<&Arc<T>>) -> bool {
+    old.zip(new).is_none_or(|(old, new)| !Arc::ptr_eq(old, new))
 }

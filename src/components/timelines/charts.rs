@@ -6,6 +6,7 @@ pub mod slider;
 
 use std::sync::Arc;
 
+use gloo_timers::callback::Timeout;
 use highwater_diagram::charts::{Charts, Frame, Heights};
 use highwater_diagram::part::Parts;
 use highwater_diagram::side::Side;
@@ -23,7 +24,7 @@ use super::run_choice::RunChoice;
 use super::{RunTimelines, use_timelines};
 use crate::browser::observe::{use_size, use_width};
 use crate::i18n::{use_run_text, use_text};
-use crate::store::{shared_memo, use_lab};
+use crate::store::{frozen_while, shared_memo, use_lab};
 
 /// The width of the drawing in a static page, which scales it to fit.
 const STATIC_WIDTH: u32 = 480;
@@ -148,5 +149,26 @@ fn use_charts(panels: Signal<Parts>, folds_gap: bool) -> (RunTimelines, Memo<Arc
             }
         }))
     });
-    (timelines, charts)
+
+    let is_waiting = use_unpainted_edit();
+    (
+        frozen_while(is_waiting, timelines),
+        frozen_while(is_waiting, charts),
+    )
+}
+
+/// Whether the browser has yet to paint an edit that was made while live play runs. The charts wait
+/// for that, because their timelines take longer to build than the answer.
+fn use_unpainted_edit() -> Memo<bool> {
+    let lab = use_lab();
+    let revision = lab.select(Session::revision);
+    let painted = RwSignal::new(revision.get_untracked());
+    Effect::new(move || {
+        let revision = revision.get();
+        // A timeout that an animation frame sets fires after that frame is painted.
+        request_animation_frame(move || {
+            Timeout::new(0, move || _ = painted.try_set(revision)).forget();
+        });
+    });
+    Memo::new(move |_| lab.is_playing_live() && revision.get() != painted.get())
 }
