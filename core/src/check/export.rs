@@ -4,12 +4,23 @@
 //! The script behaves as the search does. Fetches and ISR proposals happen only in explicit steps,
 //! and every broker's metadata is held back and delivered step by step. The gap between events
 //! exceeds `replica.lag.time.max.ms`, the session timeout and the HW checkpoint interval.
+//!
+//! Event n, counted from 1, begins at n times that gap. Its steps are timed around the simulator's
+//! messages, each of which takes [`LATENCY`]. With a gap of 12 s, a follower's truncation is:
+//!
+//! ```text
+//! 12.000 s  `fetch` lets OffsetsForLeaderEpoch through
+//! 12.001 s  `check` ends that step, so the follower's next request is held
+//! 12.002 s  the response arrives, and the follower truncates
+//! 23.999 s  `Counterexample::difference` compares the run with the search
+//! ```
 
 use super::counterexample::{Counterexample, Snapshot};
 use super::difference::{Difference, period};
 use super::event::{Asked, CheckEvent, StopKind};
 use super::question::Question;
 use crate::kafka::ids::{BrokerId, BrokerSet, LeaderEpoch, Millis, Offset};
+use crate::kafka::map::Map;
 use crate::kafka::partition::PartitionState;
 use crate::kafka::settings::{FetchMode, IsrMode, ProducerMetadata, Settings};
 use crate::scenario::value::{Action, ElectionKind, Produce, Scenario, Step, When};
@@ -57,13 +68,13 @@ impl Counterexample {
         let mut writer = Writer {
             period: period(&settings),
             steps: Vec::new(),
-            held: Vec::new(),
+            held: Map::new(),
             clean: BrokerSet::new(),
             attempts: 0,
         };
 
         for &broker in &settings.brokers {
-            writer.held.push((broker, Vec::new()));
+            writer.held.insert(broker, Vec::new());
             writer.step(Millis(0), Action::HoldMetadata(broker));
         }
 
@@ -148,7 +159,7 @@ struct Writer {
     period: Millis,
     steps: Vec<Step>,
     /// The undelivered metadata images for each broker.
-    held: Vec<(BrokerId, Vec<HeldImage>)>,
+    held: Map<BrokerId, Vec<HeldImage>>,
     /// The brokers that must report a clean shutdown when they next register.
     clean: BrokerSet,
     /// The number of produce steps so far, which makes the id of each retry unique.
@@ -163,15 +174,10 @@ impl Writer {
         });
     }
 
-    fn held_images(&mut self, broker: BrokerId) -> Option<&mut Vec<HeldImage>> {
-        let (_, images) = self.held.iter_mut().find(|(id, _)| *id == broker)?;
-        Some(images)
-    }
-
     /// Records that the controller sent the state of `partition` to every broker. `times` is the
     /// number of updates.
     fn published(&mut self, times: usize, partition: &PartitionState) {
-        for (_, held) in &mut self.held {
+        for held in self.held.values_mut() {
             for _ in 0..times {
                 held.push(HeldImage {
                     epoch: partition.leader_epoch,
@@ -230,16 +236,18 @@ impl Writer {
 
     fn change_isr(&mut self, at: Millis, leader: BrokerId, lost: bool, partition: &PartitionState) {
         // The leader already has every partition change. Also deliver the broker registration
-        // changes that were held back, so that it knows which brokers may join the ISR.
-        self.deliver_all(Millis(at.0 - 2 * STEP_GAP), leader);
+        // changes that were held back, early enough that it knows which brokers may join the ISR.
+        let held = self.held.insert(leader, Vec::new()).unwrap_or_default();
+        self.deliver(Millis(at.0 - 2 * STEP_GAP), leader, held.len());
 
         if lost {
             self.step(at, Action::LoseAlterPartitionResponse(leader));
         }
         self.step(at, Action::ProposeIsr(partition.isr.clone()));
         if lost {
-            // The leader retries AlterPartition after the lost response. Let the retry through: the
-            // controller rejects it as stale, so the leader waits for metadata.
+            // Stop dropping responses once the first is lost, and before the leader retries after
+            // `ALTER_PARTITION_RETRY`. The controller rejects the retry as stale, so the leader
+            // waits for metadata, as it does in the search.
             self.step(
                 Millis(at.0 + 2 * STEP_GAP),
                 Action::ReleaseAlterPartition(leader),
@@ -281,8 +289,10 @@ impl Writer {
             };
             self.step(Millis(begin), fetch);
             if round.last() != Some(&Asked::Fetch) {
-                let answered = 2 * LATENCY.0 * round.len() as u64;
-                self.step(Millis(begin + answered - 1), Action::Check);
+                // Each request takes a round trip. The follower sends a Fetch as soon as the last
+                // response arrives, so the `fetch` step has to end just before that.
+                let last_response = begin + 2 * LATENCY.0 * round.len() as u64;
+                self.step(Millis(last_response - 1), Action::Check);
             }
         }
     }
@@ -297,7 +307,7 @@ impl Writer {
         before: &Snapshot,
         after: &Snapshot,
     ) {
-        let Some(held) = self.held_images(broker) else {
+        let Some(held) = self.held.get_mut(&broker) else {
             return;
         };
 
@@ -318,31 +328,15 @@ impl Writer {
             _ => 0,
         };
 
-        held.drain(..count.min(held.len()));
-        for (later, images) in [
-            (0, before_reelection),
-            (STEP_GAP, count.saturating_sub(before_reelection)),
-        ] {
-            if images > 0 {
-                self.step(
-                    Millis(at.0 + later),
-                    Action::DeliverMetadata {
-                        broker,
-                        count: Some(u32::try_from(images).unwrap_or(u32::MAX)),
-                    },
-                );
-            }
-        }
+        held.drain(..count);
+        self.deliver(at, broker, before_reelection);
+        self.deliver(at.plus(Millis(STEP_GAP)), broker, count - before_reelection);
     }
 
-    fn deliver_all(&mut self, at: Millis, broker: BrokerId) {
-        let Some(held) = self.held_images(broker) else {
-            return;
-        };
-        let count = u32::try_from(held.len()).unwrap_or(u32::MAX);
-        held.clear();
-        if count > 0 {
-            let count = Some(count);
+    /// Releases a broker's `images` oldest held images. The simulator delivers only the last.
+    fn deliver(&mut self, at: Millis, broker: BrokerId, images: usize) {
+        if images > 0 {
+            let count = Some(u32::try_from(images).unwrap_or(u32::MAX));
             self.step(at, Action::DeliverMetadata { broker, count });
         }
     }
@@ -376,9 +370,7 @@ impl Writer {
         }
 
         self.step(at, action);
-        if let Some(held) = self.held_images(broker) {
-            held.clear();
-        }
+        self.held.insert(broker, Vec::new());
         // The controller publishes the fencing, unless the broker was fenced already.
         self.published(usize::from(!was_fenced), &after.partition);
     }
@@ -402,13 +394,12 @@ impl Writer {
             },
         );
 
-        let later = Millis(at.0 + self.period.0 / 2);
-        self.step(later, Action::HoldMetadata(broker));
+        // Registering and unfencing take a few round trips, so half a period is ample.
+        let started = Millis(at.0 + self.period.0 / 2);
+        self.step(started, Action::HoldMetadata(broker));
         // The controller publishes metadata twice: when the broker registers and when it is
         // unfenced.
         self.published(2, partition);
-        if let Some(held) = self.held_images(broker) {
-            held.clear();
-        }
+        self.held.insert(broker, Vec::new());
     }
 }
