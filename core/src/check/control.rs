@@ -2,16 +2,15 @@
 //! and leader moves. If several replicas could win an election, each winner is a separate outcome,
 //! forced by reordering the replica list.
 //!
-//! The `u32` arguments `broker` and `controller` are ids of states in the `World`, and `index` is
-//! a broker's position among the replicas.
+//! `index` is a broker's position among the replicas.
 
-use super::baseline::{self};
+use super::baseline;
 use super::outbox::Outbox;
 use super::replica::{Kind, key};
-use super::world::{Decision, DecisionSpan, World};
+use super::world::{BrokerStateId, ControllerStateId, Decision, DecisionSpan, World};
 use crate::kafka::broker::Broker;
 use crate::kafka::controller::Controller;
-use crate::kafka::ids::{MessageId, Millis};
+use crate::kafka::ids::Millis;
 use crate::kafka::message::Body;
 use crate::kafka::topic::ElectionKind;
 
@@ -19,25 +18,13 @@ use crate::kafka::topic::ElectionKind;
 const MAX_HEARTBEATS: usize = 8;
 
 impl World {
-    /// Delivers a broker's request to the controller.
-    pub(super) fn decide(
-        &self,
-        controller: &mut Controller,
-        broker: &Broker,
-        id: MessageId,
-        body: &Body,
-        outbox: &mut Outbox,
-    ) {
-        controller.handle(&self.context(), id, broker.id, body, outbox);
-    }
-
     /// Computes the distinct outcomes of the event `act` by running it with each replica first in
     /// the election order. `act` returns false if the event is impossible.
     fn outcomes(
         &mut self,
         key: u64,
-        broker: Option<u32>,
-        controller: u32,
+        broker: Option<BrokerStateId>,
+        controller: ControllerStateId,
         act: impl Fn(&World, Option<&mut Broker>, &mut Controller, &mut Outbox) -> bool,
     ) -> DecisionSpan {
         if let Some(known) = self.decided.get(key) {
@@ -84,8 +71,8 @@ impl World {
     fn broker_outcomes(
         &mut self,
         kind: Kind,
-        broker: u32,
-        controller: u32,
+        broker: BrokerStateId,
+        controller: ControllerStateId,
         act: impl Fn(&World, &mut Broker, &mut Controller, &mut Outbox) -> bool,
     ) -> DecisionSpan {
         let key = key(kind, broker, controller, 0);
@@ -100,7 +87,7 @@ impl World {
     }
 
     /// Expires the session of a stopped broker.
-    pub fn session_expires(&mut self, controller: u32, index: u8) -> DecisionSpan {
+    pub fn session_expires(&mut self, controller: ControllerStateId, index: u8) -> DecisionSpan {
         let key = key(Kind::SessionExpires, controller, 0, index);
         self.outcomes(key, None, controller, |world, _, deciding, outbox| {
             let id = world.ids[usize::from(index)];
@@ -113,7 +100,7 @@ impl World {
     }
 
     /// Fences a running broker.
-    pub fn fence(&mut self, controller: u32, index: u8) -> DecisionSpan {
+    pub fn fence(&mut self, controller: ControllerStateId, index: u8) -> DecisionSpan {
         let key = key(Kind::Fence, controller, 0, index);
         self.outcomes(key, None, controller, |world, _, deciding, outbox| {
             let id = world.ids[usize::from(index)];
@@ -122,7 +109,11 @@ impl World {
     }
 
     /// Unfences a running broker with its next heartbeat.
-    pub fn unfence(&mut self, broker: u32, controller: u32) -> DecisionSpan {
+    pub fn unfence(
+        &mut self,
+        broker: BrokerStateId,
+        controller: ControllerStateId,
+    ) -> DecisionSpan {
         self.broker_outcomes(
             Kind::Unfence,
             broker,
@@ -136,7 +127,7 @@ impl World {
     }
 
     /// Moves leadership to the replica at `index`.
-    pub fn move_leader(&mut self, controller: u32, index: u8) -> DecisionSpan {
+    pub fn move_leader(&mut self, controller: ControllerStateId, index: u8) -> DecisionSpan {
         let key = key(Kind::Move, controller, 0, index);
         self.outcomes(key, None, controller, |world, _, deciding, outbox| {
             let kind = ElectionKind::Named(world.ids[usize::from(index)]);
@@ -146,7 +137,11 @@ impl World {
 
     /// Restarts a broker, which loads its log, registers, reads the latest metadata and is
     /// unfenced.
-    pub fn restart(&mut self, broker: u32, controller: u32) -> DecisionSpan {
+    pub fn restart(
+        &mut self,
+        broker: BrokerStateId,
+        controller: ControllerStateId,
+    ) -> DecisionSpan {
         self.broker_outcomes(
             Kind::Restart,
             broker,
@@ -157,7 +152,7 @@ impl World {
                 let Some((id, request)) = outbox.take() else {
                     return false;
                 };
-                world.decide(deciding, process, id, &request.body, outbox);
+                deciding.handle(&context, id, process.id, &request.body, outbox);
 
                 if let Some((_, answer)) = outbox.take()
                     && let Body::RegistrationResponse(response) = &answer.body
@@ -174,7 +169,11 @@ impl World {
     }
 
     /// Runs a controlled shutdown to completion.
-    pub fn clean_shutdown(&mut self, broker: u32, controller: u32) -> DecisionSpan {
+    pub fn clean_shutdown(
+        &mut self,
+        broker: BrokerStateId,
+        controller: ControllerStateId,
+    ) -> DecisionSpan {
         self.broker_outcomes(
             Kind::Clean,
             broker,
@@ -205,7 +204,7 @@ impl World {
             return;
         };
 
-        self.decide(controller, broker, id, &request.body, outbox);
+        controller.handle(&self.context(), id, broker.id, &request.body, outbox);
         if let Some((_, answer)) = outbox.take()
             && let Body::HeartbeatResponse(response) = &answer.body
         {

@@ -9,7 +9,7 @@ use super::question::Fault;
 use super::state::{
     CONFLICT, DUPLICATE, EPOCH_DECREASED, NO_POSITION, State, TWO_LEADERS, UNLIMITED_FAULTS,
 };
-use super::world::{Effect, View, World};
+use super::world::{BrokerStateId, Effect, View, World};
 
 /// Records which of the search's limits kept it from exploring an event.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -151,8 +151,10 @@ impl Expansion<'_> {
 
     fn add_isr_change(&mut self, index: u8, other: u8, lost: bool) {
         let broker = self.state.brokers[usize::from(index)];
-        let controller = self.state.controller;
-        let Some(effect) = self.world.change_isr(broker, controller, other, lost) else {
+        let changed = self
+            .world
+            .change_isr(broker, self.state.controller, other, lost);
+        let Some((effect, controller)) = changed else {
             return;
         };
         let act = if lost {
@@ -161,7 +163,7 @@ impl Expansion<'_> {
             Act::ChangeIsr(other)
         };
 
-        let record = self.world.controller_view(effect.second).record;
+        let record = self.world.controller_view(controller).record;
         if record.epoch() >= self.world.bounds.epochs {
             self.hit.epochs = true;
             return;
@@ -171,7 +173,7 @@ impl Expansion<'_> {
         // only later from metadata.
         let keeps_epoch = record.epoch() == self.world.view(broker).epoch;
         let after = self.add(index, act);
-        after.controller = effect.second;
+        after.controller = controller;
         if !after.push(record) {
             self.hit.history = true;
             self.found.discard_last();
@@ -200,9 +202,9 @@ impl Expansion<'_> {
             if lost && !self.allows(Fault::LostFetchResponse) {
                 continue;
             }
-            if let Some(effect) = self.world.fetch(leading, follower, lost) {
+            if let Some((effect, follower)) = self.world.fetch(leading, follower, lost) {
                 let after = self.add(index, act);
-                after.brokers[usize::from(index)] = effect.second;
+                after.brokers[usize::from(index)] = follower;
                 self.apply_effect(leader, effect);
             }
         }
@@ -323,7 +325,7 @@ impl Expansion<'_> {
             }
             let changed = match act {
                 Act::Restart | Act::Clean | Act::Unfence => decision.broker,
-                _ => stopped.map_or(broker, |effect| effect.first),
+                _ => stopped.map_or(broker, |effect| effect.state),
             };
             after.brokers[usize::from(index)] = changed;
             if !self.world.view(changed).up {
@@ -348,7 +350,7 @@ impl Expansion<'_> {
     /// `changed` is the index of the broker that the event changed.
     fn apply_effect(&mut self, changed: u8, effect: Effect) {
         if let Some((_, after)) = self.found.found_mut().last_mut() {
-            after.brokers[usize::from(changed)] = effect.first;
+            after.brokers[usize::from(changed)] = effect.state;
             after.acked |= effect.acked;
         }
         self.finish();
@@ -414,7 +416,7 @@ fn update_ghosts(world: &mut World, before: &State, after: &mut State) {
 
 /// Marks the records below a leader's HW as visible to consumers. Flags a violation if one offset
 /// has shown two different records, or one record has appeared at two offsets.
-fn expose(world: &mut World, after: &mut State, leader: u32) {
+fn expose(world: &mut World, after: &mut State, leader: BrokerStateId) {
     let view = world.view(leader);
     let exposed = &view.log[..usize::from(view.hw).min(view.log.len())];
     let visible = world.sequences.get(after.visible);

@@ -2,14 +2,14 @@
 //! machine. Results are cached by the states of the participants, so a transition runs once per
 //! pair of broker states instead of once per search state.
 //!
-//! A `u32` that stands for a broker or the controller is the id of its state in the `World`. An
-//! event returns `None` if it is impossible or changes nothing.
+//! An event takes and returns state ids. It returns `None` if it is impossible or changes nothing.
 
 use super::event::Asked;
 use super::outbox::Outbox;
 use super::pack;
-use super::world::{Effect, PartitionRecord, World};
+use super::world::{BrokerStateId, ControllerStateId, Effect, PartitionRecord, World};
 use crate::kafka::broker::Broker;
+use crate::kafka::controller::Controller;
 use crate::kafka::ids::{MessageId, Millis, Offset, SendId};
 use crate::kafka::message::{Body, FetchResponse, Message, ProduceRequest};
 use crate::kafka::record::{Batch, Payload};
@@ -38,49 +38,69 @@ pub(super) enum Kind {
     Move,
 }
 
-/// Packs the cache key for an event's result from its kind, two state ids or values, and an
-/// argument. From the top, they take 6, 26, 26 and 6 bits.
-pub(super) fn key(kind: Kind, first: u32, second: u32, argument: u8) -> u64 {
-    (kind as u64) << 58
-        | u64::from(first & 0x3FF_FFFF) << 32
-        | u64::from(second & 0x3FF_FFFF) << 6
-        | u64::from(argument & 63)
+/// Packs all inputs of an event into the key under which its result is cached. An input that the
+/// event lacks is 0.
+///
+/// - `actor` (26 bits) is the state of the broker that acts, or of the controller if it acts alone.
+/// - `peer` (26 bits) is the state of the other node, or the partition record that a broker reads.
+/// - `argument` (6 bits) is a record number, a replica index or the like.
+pub(super) fn key(kind: Kind, actor: u32, peer: u32, argument: u8) -> u64 {
+    let append = |key: u64, value: u32, bits: u32| key << bits | u64::from(value % (1 << bits));
+    let key = append(kind as u64, actor, 26);
+    let key = append(key, peer, 26);
+    append(key, argument.into(), 6)
 }
 
 impl World {
+    /// Returns the cached result of an event between a broker and a peer, and computes it on first
+    /// use. The second value is the peer's new state id.
+    fn memoized_with_peer(
+        &mut self,
+        key: u64,
+        compute: impl FnOnce(&mut World) -> Option<(Effect, u32)>,
+    ) -> Option<(Effect, u32)> {
+        if let Some(known) = self.memo.get(key) {
+            return known;
+        }
+        let result = compute(self);
+        self.memo.insert(key, result);
+        result
+    }
+
+    /// Returns the cached result of an event of one broker, and computes it on first use.
     fn memoized(
         &mut self,
         key: u64,
-        make: impl FnOnce(&mut World) -> Option<Effect>,
+        compute: impl FnOnce(&mut World) -> Option<Effect>,
     ) -> Option<Effect> {
-        if let Some(effect) = self.memo.get(key) {
-            return effect.some();
+        let (effect, _) = self.memoized_with_peer(key, |world| Some((compute(world)?, 0)))?;
+        Some(effect)
+    }
+
+    /// Stores a broker's state after an event, in which it wrote to `outbox`.
+    fn effect_on(&mut self, broker: &Broker, outbox: &Outbox) -> Effect {
+        Effect {
+            state: self.intern_broker(broker),
+            acked: outbox.acked,
         }
-        let effect = make(self);
-        self.memo.insert(key, effect.unwrap_or(Effect::none()));
-        effect
     }
 
     /// Applies `act` to a copy of one broker. Returns `None` if its state is unchanged.
     fn update_broker(
         &mut self,
-        broker: u32,
+        broker: BrokerStateId,
         act: impl FnOnce(&World, &mut Broker, &mut Outbox),
     ) -> Option<Effect> {
         let mut copy = self.broker_state(broker);
         let mut outbox = Outbox::default();
         act(self, &mut copy, &mut outbox);
 
-        let first = self.intern_broker(&copy);
-        (first != broker).then_some(Effect {
-            first,
-            second: 0,
-            acked: outbox.acked,
-        })
+        let effect = self.effect_on(&copy, &outbox);
+        (effect.state != broker).then_some(effect)
     }
 
     /// Sends record `number` as a single batch to a broker that believes it leads.
-    pub fn produce(&mut self, broker: u32, number: u8) -> Option<Effect> {
+    pub fn produce(&mut self, broker: BrokerStateId, number: u8) -> Option<Effect> {
         self.memoized(key(Kind::Produce, broker, 0, number), |world| {
             let send = SendId(u32::from(number));
             let request = ProduceRequest {
@@ -107,7 +127,12 @@ impl World {
     /// Applies the partition metadata in `record` to a running broker. `missed` means that the
     /// broker lost its leadership in an earlier metadata change that it never applied. The broker
     /// then steps down first, dropping its delayed requests and its followers' fetch positions.
-    pub fn learn(&mut self, broker: u32, record: PartitionRecord, missed: bool) -> Option<Effect> {
+    pub fn learn(
+        &mut self,
+        broker: BrokerStateId,
+        record: PartitionRecord,
+        missed: bool,
+    ) -> Option<Effect> {
         let leads = self.view(broker).leads;
         let missed = missed && leads && record.epoch() > 0;
         let key = key(Kind::Learn, broker, u32::from(record.0), u8::from(missed));
@@ -130,15 +155,14 @@ impl World {
             // Even if the broker's state is unchanged, the event counts: the broker has now applied
             // this metadata change.
             effect.or(Some(Effect {
-                first: broker,
-                second: 0,
+                state: broker,
                 acked: 0,
             }))
         })
     }
 
     /// Crashes a broker. For a power loss, `keep` is the number of records that survive.
-    pub fn stop(&mut self, broker: u32, keep: Option<u8>) -> Option<Effect> {
+    pub fn stop(&mut self, broker: BrokerStateId, keep: Option<u8>) -> Option<Effect> {
         let argument = keep.map_or(0, |keep| keep + 1);
         self.memoized(key(Kind::Stop, broker, 0, argument), |world| {
             world.update_broker(broker, |world, copy, outbox| {
@@ -152,7 +176,7 @@ impl World {
     /// that it last applied.
     pub fn bounce(
         &mut self,
-        broker: u32,
+        broker: BrokerStateId,
         record: PartitionRecord,
         keep: Option<u8>,
     ) -> Option<Effect> {
@@ -170,21 +194,26 @@ impl World {
 
     /// Marks the broker epoch that a leader holds for the replica at `index` as outdated (KIP-903).
     /// Returns the leader's new state id.
-    pub fn forget(&mut self, broker: u32, index: u8) -> u32 {
+    pub fn forget(&mut self, broker: BrokerStateId, index: u8) -> BrokerStateId {
         let id = self.ids[usize::from(index)];
         let effect = self.memoized(key(Kind::Forget, broker, 0, index), |world| {
             world.update_broker(broker, |_, copy, _| pack::registration_ends(copy, id))
         });
-        effect.map_or(broker, |effect| effect.first)
+        effect.map_or(broker, |effect| effect.state)
     }
 
     /// Runs one fetch by `follower`, including any truncation requests before it. If the follower
     /// truncates records, the event ends without the fetch. `lost` drops the fetch response, so it
-    /// cannot apply to an event that only truncates. `Effect::first` is the leader's new state, and
-    /// `Effect::second` the follower's.
-    pub fn fetch(&mut self, leader: u32, follower: u32, lost: bool) -> Option<Effect> {
+    /// cannot apply to an event that only truncates. Returns the effect on the leader, and the
+    /// follower's new state.
+    pub fn fetch(
+        &mut self,
+        leader: BrokerStateId,
+        follower: BrokerStateId,
+        lost: bool,
+    ) -> Option<(Effect, BrokerStateId)> {
         let kind = if lost { Kind::FetchLost } else { Kind::Fetch };
-        self.memoized(key(kind, leader, follower, 0), |world| {
+        self.memoized_with_peer(key(kind, leader, follower, 0), |world| {
             let mut leading = world.broker_state(leader);
             let mut following = world.broker_state(follower);
             let mut outbox = Outbox::default();
@@ -196,13 +225,10 @@ impl World {
                 &mut outbox,
             )?;
 
-            let first = world.intern_broker(&leading);
-            let second = world.intern_broker(&following);
-            ((first, second) != (leader, follower)).then_some(Effect {
-                first,
-                second,
-                acked: outbox.acked,
-            })
+            let effect = world.effect_on(&leading, &outbox);
+            let follower_after = world.intern_broker(&following);
+            let has_changed = effect.state != leader || follower_after != follower;
+            has_changed.then_some((effect, follower_after))
         })
     }
 
@@ -308,30 +334,27 @@ impl World {
     }
 
     /// Makes the leader propose adding or removing the replica at `index`; `lost` drops the
-    /// response. Returns `None` if the leader or the controller rejects the change.
-    /// `Effect::second` is the controller's new state.
+    /// response. Returns the effect on the leader and the controller's new state, or `None` if
+    /// either rejects the change.
     pub fn change_isr(
         &mut self,
-        broker: u32,
-        controller: u32,
+        broker: BrokerStateId,
+        controller: ControllerStateId,
         index: u8,
         lost: bool,
-    ) -> Option<Effect> {
+    ) -> Option<(Effect, ControllerStateId)> {
         let kind = if lost {
             Kind::ChangeIsrLost
         } else {
             Kind::ChangeIsr
         };
-        self.memoized(key(kind, broker, controller, index), |world| {
+        self.memoized_with_peer(key(kind, broker, controller, index), |world| {
             let mut leading = world.broker_state(broker);
             let mut deciding = world.controllers.get(controller).clone();
             let mut outbox = Outbox::default();
             world.propose(&mut leading, &mut deciding, index, lost, &mut outbox)?;
-            Some(Effect {
-                first: world.intern_broker(&leading),
-                second: world.intern_controller(deciding),
-                acked: outbox.acked,
-            })
+            let effect = world.effect_on(&leading, &outbox);
+            Some((effect, world.intern_controller(deciding)))
         })
     }
 
@@ -339,7 +362,7 @@ impl World {
     fn propose(
         &self,
         leading: &mut Broker,
-        deciding: &mut crate::kafka::controller::Controller,
+        deciding: &mut Controller,
         index: u8,
         lost: bool,
         outbox: &mut Outbox,
@@ -359,7 +382,7 @@ impl World {
         }
 
         let (id, request) = outbox.take()?;
-        self.decide(deciding, leading, id, &request.body, outbox);
+        deciding.handle(&context, id, leading.id, &request.body, outbox);
         let (_, answer) = outbox.take()?;
         let Body::AlterPartitionResponse(response) = &answer.body else {
             return None;

@@ -3,7 +3,7 @@
 
 use super::intern::mix;
 use super::question::Budget;
-use super::world::{MAX_REPLICAS, PartitionRecord, World};
+use super::world::{BrokerStateId, ControllerStateId, MAX_REPLICAS, PartitionRecord, World};
 
 /// The maximum number of partition changes in `State::history`. A state that needs more is dropped,
 /// and the search reports that it hit this bound.
@@ -27,8 +27,8 @@ pub(super) const EPOCH_DECREASED: u8 = 8;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct State {
     /// The id of each broker's state in the `World`, by replica index.
-    pub brokers: [u32; MAX_REPLICAS],
-    pub controller: u32,
+    pub brokers: [BrokerStateId; MAX_REPLICAS],
+    pub controller: ControllerStateId,
     /// The interned id of the longest log prefix that was ever visible to consumers.
     pub visible: u32,
     /// The acknowledged records. Bit n - 1 represents record n.

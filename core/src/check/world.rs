@@ -1,8 +1,9 @@
 //! Stores each distinct broker and controller state of a search once, with a summary of the fields
 //! that the search reads often.
 //!
-//! A *state id* is the `u32` under which such a state is stored. A *replica index* is a broker's
-//! position in `World::ids`, and its bit in a mask of replicas.
+//! A *state id* is the number under which such a state is stored. A *replica index* is a broker's
+//! position in `World::ids`, and its bit in a mask of replicas: with brokers 1, 2 and 3, the mask
+//! `0b101` means brokers 1 and 3.
 
 use super::baseline::{self, BASE_METADATA_OFFSET, NOW};
 use super::intern::{Interner, Table};
@@ -21,6 +22,11 @@ use crate::kafka::settings::Settings;
 /// The maximum number of replicas in a search.
 pub(super) const MAX_REPLICAS: usize = 5;
 
+/// Identifies one state of a broker in the [`World`]. The state includes the broker's own id.
+pub(super) type BrokerStateId = u32;
+/// Identifies one state of the controller in the [`World`].
+pub(super) type ControllerStateId = u32;
+
 /// A summary of a broker state: the fields needed to find the enabled events and to evaluate the
 /// properties.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -35,8 +41,9 @@ pub(super) struct View {
     pub hw: u8,
     /// Each record in the log, as `(record number, leader epoch)`.
     pub log: Box<[(u8, u8)]>,
-    /// The first [`View::PREFIX_LEN`] records packed in 8 bits each, so that two logs can be
-    /// compared in one operation.
+    /// The first [`View::PREFIX_LEN`] records, so that two logs can be compared in one operation.
+    /// Each takes a byte, from the lowest up, with its number above its epoch: m1 in epoch 0 and
+    /// then m2 in epoch 3 give `0x23_10`. [`Bounds`] keeps both values below 16.
     pub prefix: u64,
     /// Whether leader epochs never go back along the log.
     pub ascending: bool,
@@ -80,76 +87,61 @@ pub(super) struct ControllerView {
 
 /// A partition record's leader, leader epoch and ISR, packed in 16 bits.
 ///
-/// Bits 0 to 2 hold `Self::leader_slot`, bits 3 to 7 the epoch, and the high byte the ISR's mask.
+/// ```text
+/// ISR mask  epoch  leader slot
+/// 00000011  00010  001           replica 0 leads in epoch 2, and replicas 0 and 1 are the ISR
+/// ```
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct PartitionRecord(pub u16);
 
 impl PartitionRecord {
+    const EPOCH_SHIFT: u32 = 3;
+    const ISR_SHIFT: u32 = 8;
+
     pub fn new(leader: Option<u8>, epoch: u8, isr: u8) -> PartitionRecord {
-        let leader = leader.map_or(0, |index| u16::from(index) + 1);
-        PartitionRecord(leader | u16::from(epoch) << 3 | u16::from(isr) << 8)
+        let slot = leader.map_or(0, |index| u16::from(index) + 1);
+        let epoch = u16::from(epoch) << Self::EPOCH_SHIFT;
+        PartitionRecord(u16::from(isr) << Self::ISR_SHIFT | epoch | slot)
     }
 
     /// The leader's replica index.
     pub fn leader(self) -> Option<u8> {
-        ((self.0 & 7) as u8).checked_sub(1)
+        (self.leader_slot() as u8).checked_sub(1)
     }
 
     /// The leader's replica index plus one, or 0 without a leader.
     pub fn leader_slot(self) -> usize {
-        usize::from(self.0 & 7)
+        usize::from(self.0 % (1 << Self::EPOCH_SHIFT))
     }
 
     pub fn epoch(self) -> u8 {
-        (self.0 >> 3 & 31) as u8
+        (self.without_isr().0 >> Self::EPOCH_SHIFT) as u8
     }
 
     pub fn isr(self) -> u8 {
-        (self.0 >> 8) as u8
+        (self.0 >> Self::ISR_SHIFT) as u8
     }
 
     pub fn without_isr(self) -> PartitionRecord {
-        PartitionRecord(self.0 & 0xFF)
+        PartitionRecord(self.0 % (1 << Self::ISR_SHIFT))
     }
 }
 
-/// The result of an event: the new state ids of the one or two nodes (brokers or controller) that
-/// take part.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+/// The effect of an event on one broker.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Effect {
-    /// The new state id of the first node that takes part, or [`Effect::NOTHING`] if the event has
-    /// no effect.
-    pub first: u32,
-    /// The new state id of the second node, if one takes part.
-    pub second: u32,
-    /// The acknowledged records. Bit n - 1 represents record n.
+    /// The broker's state after the event.
+    pub state: BrokerStateId,
+    /// The records that the broker acknowledged. Bit n - 1 represents record n.
     pub acked: u32,
-}
-
-impl Effect {
-    const NOTHING: u32 = u32::MAX;
-
-    /// Returns the result for an event that changes nothing or cannot happen.
-    pub fn none() -> Effect {
-        Effect {
-            first: Effect::NOTHING,
-            second: 0,
-            acked: 0,
-        }
-    }
-
-    /// Turns the cached form of "no effect", `Effect::none`, back into `None`.
-    pub fn some(self) -> Option<Effect> {
-        (self.first != Effect::NOTHING).then_some(self)
-    }
 }
 
 /// One outcome of a controller action. An election has one for each possible winner.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Decision {
-    /// The broker's new state id, if a broker takes part.
-    pub broker: u32,
-    pub controller: u32,
+    /// The broker's new state. It is unused, and 0, if only the controller takes part.
+    pub broker: BrokerStateId,
+    pub controller: ControllerStateId,
     /// Whether the controller changed the partition's metadata, which bumps the partition epoch.
     pub wrote: bool,
 }
@@ -174,8 +166,9 @@ pub(super) struct World {
     controller_views: Vec<ControllerView>,
     /// The log prefixes that were visible to consumers, as record numbers. Id 0 is the empty one.
     pub sequences: Interner<Vec<u8>>,
-    /// The cached results of replica events.
-    pub memo: Table<Effect>,
+    /// The cached results of replica events: the effect on the broker, and the new state id of the
+    /// follower or the controller if one takes part. `None` caches an event without a result.
+    pub memo: Table<Option<(Effect, u32)>>,
     /// The outcomes of all controller events so far. The spans in `decided` point into it.
     pub decisions: Vec<Decision>,
     /// The cached results of controller events.
@@ -209,7 +202,7 @@ impl World {
 
     /// Returns the initial state ids of the brokers and the controller. All replicas are running,
     /// empty and in the ISR; the first leads, and none has fetched.
-    pub fn start(&mut self) -> (Vec<u32>, u32) {
+    pub fn start(&mut self) -> (Vec<BrokerStateId>, ControllerStateId) {
         let mut controller = Controller::new(&self.settings, None);
         let image = controller.image();
 
@@ -225,34 +218,34 @@ impl World {
         (brokers, self.intern_controller(controller))
     }
 
-    pub fn view(&self, broker: u32) -> &View {
+    pub fn view(&self, broker: BrokerStateId) -> &View {
         &self.views[broker as usize]
     }
 
-    pub fn controller_view(&self, controller: u32) -> ControllerView {
+    pub fn controller_view(&self, controller: ControllerStateId) -> ControllerView {
         self.controller_views[controller as usize]
     }
 
     /// Encodes a broker's state as bytes, interns them, and returns the state's id.
-    pub fn intern_broker(&mut self, broker: &Broker) -> u32 {
+    pub fn intern_broker(&mut self, broker: &Broker) -> BrokerStateId {
         let mut packed = core::mem::take(&mut self.packing);
         packed.clear();
         pack::pack(&self.settings, &self.ids, broker, &mut packed);
-        let (number, new) = self.brokers.intern_borrowed(packed.as_slice());
+        let (id, is_new) = self.brokers.intern_borrowed(packed.as_slice());
         self.packing = packed;
-        if new {
+        if is_new {
             self.views.push(self.view_of(broker));
         }
-        number
+        id
     }
 
     /// Rebuilds a broker from its state id.
-    pub fn broker_state(&self, number: u32) -> Broker {
-        pack::unpack(&self.settings, &self.ids, self.brokers.get(number))
+    pub fn broker_state(&self, id: BrokerStateId) -> Broker {
+        pack::unpack(&self.settings, &self.ids, self.brokers.get(id))
     }
 
     /// Normalises and interns a controller, and returns its state id.
-    pub fn intern_controller(&mut self, mut controller: Controller) -> u32 {
+    pub fn intern_controller(&mut self, mut controller: Controller) -> ControllerStateId {
         baseline::normalise_controller(&self.settings, &mut controller);
         let partition = &controller.partition;
         let view = ControllerView {
@@ -266,11 +259,11 @@ impl World {
                 .fold(0, |mask, (index, _)| mask | 1 << index),
         };
 
-        let (number, new) = self.controllers.intern(controller);
-        if new {
+        let (id, is_new) = self.controllers.intern(controller);
+        if is_new {
             self.controller_views.push(view);
         }
-        number
+        id
     }
 
     pub fn record_of(&self, partition: &PartitionState) -> PartitionRecord {
