@@ -218,33 +218,48 @@ impl Terminal {
         }
     }
 
-    /// The line directly below a command, if it is a further command. It cannot be output if the
-    /// command prints nothing like it, if a Kafka command without a prompt is yet to come,
-    /// or if it has options or a pipe. A leading `#` may be root's prompt.
+    /// Finds a further command directly below `command`. Commands that are pasted together share
+    /// one prompt, so the second looks like output:
+    ///
+    /// ```text
+    /// $ cd /opt/kafka
+    /// bin/kafka-topics.sh --bootstrap-server kafka:9092 --describe
+    /// ```
     fn find_pasted_command(&self, command: &Command, below: &[Line]) -> Option<Location> {
-        let may_be_command = |line: &&Line| {
+        let may_be_command = |line: &Line| {
             Some(line.indent()) == self.margin
                 && continuation::may_be_command(line.text)
                 && kind_shown(line).is_none()
         };
-        let first = below.first()?;
-        let text = first.text.trim_start_matches("# ");
-        let has_syntax = text.contains(" --") || text.contains(" | ");
-        if !may_be_command(&&Line { text, ..*first }) || (first.is_comment() && !has_syntax) {
+
+        // A leading `#` is root's prompt if options or a pipe follow, and otherwise a comment.
+        let next = below.first()?;
+        let text = next.text.trim_start_matches("# ");
+        let has_shell_syntax = text.contains(" --") || text.contains(" | ");
+        let is_comment = next.is_comment() && !has_shell_syntax;
+        if !command.is_typed || is_comment || !may_be_command(&Line { text, ..*next }) {
             return None;
         }
 
-        let mut block = below
+        // The line cannot be the output of a command that prints nothing, such as `cd`.
+        if command.harmless_lines() == Some(0) && !command.text.contains("--list") {
+            return Some(next.at);
+        }
+        // `ls` and `cat` print lines that look like commands.
+        if self.expects_paths {
+            return None;
+        }
+
+        // A Kafka command without a prompt shows that the lines above it were pasted too.
+        let precedes_kafka_command = below
             .iter()
             .take(MAX_PASTED_COMMANDS)
-            .take_while(may_be_command);
-        let precedes_query = block.any(|line| {
-            self.is_kafka_command(line.text, line.indent())
-                && self.prompts.strip(line.text).is_none()
-        });
-        let is_silent = command.harmless_lines() == Some(0) && !command.text.contains("--list");
-        let is_pasted = is_silent || ((precedes_query || has_syntax) && !self.expects_paths);
-        (command.is_typed && is_pasted).then_some(first.at)
+            .take_while(|line| may_be_command(line))
+            .any(|line| {
+                self.is_kafka_command(line.text, line.indent())
+                    && self.prompts.strip(line.text).is_none()
+            });
+        (has_shell_syntax || precedes_kafka_command).then_some(next.at)
     }
 
     /// Finds the prompts before any command is read, because a kill may precede the first Kafka

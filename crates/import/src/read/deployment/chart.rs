@@ -154,21 +154,14 @@ impl Deployment<'_> {
             None => self.add_pool_of_size(id, node, "broker", 0, BROKER_ONLY_ROLES),
         }
 
-        // A setting such as min ISR that is under only one of `controller` and `broker` is missing
-        // on the other group's nodes, so they use Kafka's default of 1.
+        // A group without nodes omits nothing.
         let has_controllers = controllers.and_then(Node::scalar) != Some("0");
         let has_brokers = brokers.and_then(Node::scalar).is_some_and(|n| n != "0");
-        let is_stated = |group, name| node.get(group).is_some_and(|it| it.has_setting(name));
-        let is_only_in = |group, other, name| {
-            let is_shared = node.entries().iter().any(|(key, value)| {
-                !["controller", "broker", "provisioning"].contains(&&**key)
-                    && value.has_setting(name)
-            });
-            is_stated(group, name) && !is_stated(other, name) && !is_shared
-        };
-        let controllers_omit = |name| has_controllers && is_only_in("broker", "controller", name);
-        let brokers_omit = |name| has_brokers && is_only_in("controller", "broker", name);
+        let controllers_omit =
+            |name| has_controllers && is_omitted_by(node, "controller", "broker", name);
+        let brokers_omit = |name| has_brokers && is_omitted_by(node, "broker", "controller", name);
 
+        // The nodes that omit a setting use Kafka's default, which is 1 for each of these.
         for name in NEW_TOPIC_DEFAULT_KEYS {
             if (controllers_omit(name) || brokers_omit(name)) && self.identified.is_some() {
                 if controllers_omit(name) {
@@ -178,7 +171,20 @@ impl Deployment<'_> {
                     .add_kafka_default((self.locate)(node), name, "1");
             }
         }
+
+        // Kafka's default turns it on, and any node with the broker role can then create a topic.
         self.parsed.auto_creation.is_on |= brokers_omit(AUTO_CREATE_TOPICS)
             || (roles.is_broker && controllers_omit(AUTO_CREATE_TOPICS));
     }
+}
+
+/// Whether the nodes of `group` lack a setting that those of `other` have. With
+/// `min.insync.replicas=2` under `broker` alone, the `controller` nodes lack it.
+fn is_omitted_by(values: &Node, group: &str, other: &str, name: &str) -> bool {
+    let is_set_in = |group| values.get(group).is_some_and(|it| it.has_setting(name));
+    // A setting outside both groups reaches all nodes, unless it is for a provisioned topic.
+    let is_shared = values.entries().iter().any(|(key, value)| {
+        ![group, other, "provisioning"].contains(&&**key) && value.has_setting(name)
+    });
+    is_set_in(other) && !is_set_in(group) && !is_shared
 }
