@@ -33,7 +33,7 @@ pub enum ControllerKind {
     KRaft,
 }
 
-/// What the model's AlterPartition request stands for in a release.
+/// The request or write that the model's AlterPartition represents in a release.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum IsrChange {
     /// Up to 2.6: the leader writes the partition's state to ZooKeeper itself.

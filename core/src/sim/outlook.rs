@@ -26,7 +26,7 @@ const MIN_REACTION_TIME: Millis = Millis(60_000);
 /// The pause between a client's polls on the copy.
 const POLL_PAUSE: Millis = Millis(1_000);
 
-/// What becomes of a wait that is open at the end of a run, if nobody intervenes.
+/// The outcome of a wait that is open at the end of a run, if nobody intervenes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Recovery {
     /// The wait ends without any step of a script.
@@ -38,7 +38,7 @@ pub enum Recovery {
     Unknown,
 }
 
-/// What would happen after the end of a run. See [`Run::outlook`](super::Run::outlook).
+/// A forecast for the time after a run ends. See [`Run::outlook`](super::Run::outlook).
 ///
 /// Whatever is not waiting when the run ends counts as [`Recovery::ByItself`].
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

@@ -49,7 +49,7 @@ pub struct Container {
     pub logs: ContainerLogs,
 }
 
-/// What a container's image, command and variables say about its log.
+/// The facts about a container's log, from its image, command and variables.
 #[derive(Default)]
 pub struct ContainerLogs {
     pub variables: LogSettings,

@@ -11,8 +11,8 @@ use super::simulated::SimulatedRun;
 use crate::ids::format_ids;
 use crate::zones::{brokers_without_rack, replicas_by_zone};
 
-/// What a zone's failure does to a record that was acknowledged while the followers in other zones
-/// lagged. Each `String` is a script that shows the outcome.
+/// The effect of a zone's failure on a record that was acknowledged while the followers in other
+/// zones lagged. Each `String` is a script that shows the outcome.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum LaggingOutcome {

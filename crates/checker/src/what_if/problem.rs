@@ -30,7 +30,7 @@ impl From<&Data> for DataProblem {
     }
 }
 
-/// What happened to writes or to reads. The variants are in order from best to worst.
+/// An interruption of writes or reads. The variants are in order from best to worst.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Interruption {
     /// They were held up for this many milliseconds, which may be zero.

@@ -103,7 +103,7 @@ struct Variant {
 }
 
 impl Variant {
-    /// What the Reads cell shows for this run. If reads never stop, that is any record that stays
+    /// The value of this run's Reads cell. If reads never stop, that is any record that stays
     /// hidden, even a rejected one.
     fn shown_reads(&self) -> Interruption {
         match self.problems.reads {

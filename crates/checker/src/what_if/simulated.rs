@@ -48,7 +48,7 @@ impl SimulatedRun {
         DataProblem::from(&self.answer.data)
     }
 
-    /// What happened to writes (for [`Part::Writes`]) or reads (otherwise).
+    /// The interruption of writes (for [`Part::Writes`]) or reads (otherwise).
     pub fn interruption(&self, part: Part) -> Interruption {
         if part == Part::Writes {
             self.write_interruption()

@@ -17,7 +17,7 @@ const USUAL_PATH_ENDS: [&str; 4] = [FILE_NAME, "kafka/config", "mnt/shared/confi
 /// The file from which Confluent's images generate their config.
 const CONFLUENT_TEMPLATE: &str = "/etc/confluent/docker/kafka.properties.template";
 
-/// What a container does with a config file, and the part of the document that shows it.
+/// A container's use of a config file, and the part of the document that shows it.
 pub enum ConfigFile<'a> {
     Read(&'a Node),
     Ignored(&'a Node),

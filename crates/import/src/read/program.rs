@@ -282,7 +282,7 @@ pub fn is_known(word: &str) -> bool {
         || SHELLS.contains(&program)
 }
 
-/// What Docker, Podman, Compose, `kubectl` or `systemctl` is asked to do, such as `logs`. Their
+/// The subcommand of Docker, Podman, Compose, `kubectl` or `systemctl`, such as `logs`. Their
 /// ways to list what runs are all given as `ps`.
 pub fn action(command: &str) -> Option<&str> {
     let words = unwrapped_words(command);

@@ -24,7 +24,7 @@ const PRODUCER_SETTINGS: [&str; 4] = [ACKS, IDEMPOTENCE, RETRIES, MAX_IN_FLIGHT]
 /// The translated goal, target state and drawbacks of an [`Advice`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct AdviceText {
-    /// What the advice achieves. It introduces the states.
+    /// The goal of the advice, which introduces the states.
     pub goal: String,
     /// The parts of the state to reach. Their order is no procedure.
     pub states: Vec<String>,
