@@ -67,7 +67,7 @@ impl Log {
         }
 
         log.epochs = epochs;
-        log.reload(checkpointed_hw);
+        log.load_from_disk(checkpointed_hw);
         log
     }
 
@@ -238,27 +238,10 @@ impl Log {
         Ok(())
     }
 
-    /// Reloads the log after a crash, with the checkpointed HW clamped to it (`LogLoader.load`). If
-    /// `keep` is set, the records from that offset on are lost.
-    ///
-    /// Returns the number of epoch entries dropped.
-    pub fn crash(&mut self, checkpointed_hw: Offset, keep: Option<Offset>) -> usize {
-        if let Some(keep) = keep {
-            self.cut(keep.max(self.log_start));
-        }
-        self.reload(checkpointed_hw)
-    }
-
     /// Discards the unflushed records from `keep` on. Their epoch entries remain until the log is
     /// reloaded.
     pub fn lose_tail(&mut self, keep: Offset) {
         self.cut(keep.max(self.log_start));
-    }
-
-    /// Reloads the log at startup, and returns the number of epoch entries dropped
-    /// (`LogLoader.load`).
-    pub fn load_from_disk(&mut self, checkpointed_hw: Offset) -> u32 {
-        u32::try_from(self.reload(checkpointed_hw)).unwrap_or(u32::MAX)
     }
 
     /// Adopts the leader's log start on a follower, capped at the follower's HW
@@ -283,15 +266,15 @@ impl Log {
             .collect()
     }
 
-    /// Rebuilds the derived state from the batches, and returns the number of epoch entries
-    /// dropped.
-    fn reload(&mut self, checkpointed_hw: Offset) -> usize {
+    /// Reloads the log at startup, with the checkpointed HW clamped to it (`LogLoader.load`).
+    /// Returns the number of epoch entries dropped.
+    pub fn load_from_disk(&mut self, checkpointed_hw: Offset) -> u32 {
         let known = self.epochs.entries().len();
         self.epochs.truncate_from_end(self.leo);
         self.epochs.truncate_from_start(self.log_start);
         self.producers = ProducerStates::of_batches(&self.batches, Offset(0));
         self.set_hw(checkpointed_hw);
-        known.saturating_sub(self.epochs.entries().len())
+        known.saturating_sub(self.epochs.entries().len()) as u32
     }
 
     /// Adds a batch. Returns false if it is empty, begins before the LEO, or overflows the offset

@@ -132,11 +132,6 @@ impl<K: Ord, V> Map<K, V> {
         self.0.iter().map(|(key, value)| (key, value))
     }
 
-    /// Iterates over the pairs, with mutable values.
-    pub fn iter_mut(&mut self) -> impl Iterator<Item = (&K, &mut V)> {
-        self.0.iter_mut().map(|(key, value)| (&*key, value))
-    }
-
     /// The keys, ascending.
     pub fn keys(&self) -> impl DoubleEndedIterator<Item = &K> {
         self.0.iter().map(|(key, _)| key)
@@ -150,13 +145,6 @@ impl<K: Ord, V> Map<K, V> {
     /// Iterates mutably over the values.
     pub fn values_mut(&mut self) -> impl Iterator<Item = &mut V> {
         self.0.iter_mut().map(|(_, value)| value)
-    }
-
-    /// The pairs whose keys lie from `first` to `last`, both included.
-    pub fn range(&self, first: K, last: K) -> impl DoubleEndedIterator<Item = (&K, &V)> {
-        let from = self.0.partition_point(|(key, _)| *key < first);
-        let to = self.0.partition_point(|(key, _)| *key <= last).max(from);
-        self.0[from..to].iter().map(|(key, value)| (key, value))
     }
 
     /// The number of entries.

@@ -99,20 +99,6 @@ fn report_call<S: Sink>(send: SendId, spec: &CallSpec, sink: &mut S) {
 }
 
 impl Producer {
-    /// Queues a batch, sends it if possible, and returns the id of the new produce call.
-    pub fn call<S: Sink>(
-        &mut self,
-        context: &Context<'_>,
-        spec: CallSpec,
-        lookup: LeaderLookup,
-        sink: &mut S,
-    ) -> SendId {
-        let owns = |own: &Identity| spec.stamp.is_some_and(|stamp| stamp.id == own.id);
-        let send = self.enqueue(context, &spec, self.identities.iter().rposition(owns), sink);
-        self.dispatch(context, lookup, sink);
-        send
-    }
-
     /// Queues a batch without sending it. `identity` selects an idempotent batch's producer id and
     /// epoch from `identities`.
     pub(crate) fn enqueue<S: Sink>(

@@ -10,7 +10,7 @@ mod controller;
 use super::line::{Level, Line, Origin};
 use super::topic::Topic;
 use crate::kafka::event::{Event, EventKind, Incident, Stop};
-use crate::kafka::ids::{BrokerEpoch, BrokerId, BrokerSet, EventId, LeaderEpoch, Millis, Offset};
+use crate::kafka::ids::{BrokerEpoch, BrokerId, EventId, LeaderEpoch, Millis, Offset};
 use crate::kafka::log::Log;
 use crate::kafka::map::Map;
 use crate::kafka::partition::PartitionState;
@@ -29,8 +29,6 @@ pub(super) struct BrokerState {
     role: Option<(Option<BrokerId>, LeaderEpoch)>,
     /// Whether the broker is the leader.
     leads: bool,
-    /// The broker's last proposed ISR.
-    proposed: BrokerSet,
 }
 
 /// The registration details that appear in the controller's log.
@@ -70,7 +68,6 @@ impl Journal {
             recovery_point: log.log_start(),
             role: None,
             leads: false,
-            proposed: BrokerSet::new(),
         };
         let registrations = cluster.controller.brokers.iter().map(|(id, known)| {
             let registration = Registration {
@@ -184,7 +181,7 @@ impl Journal {
             | EventKind::BecameFollower { broker, .. }
             | EventKind::BrokerStarted { broker, .. }
             | EventKind::BrokerStopped { broker, .. } => *broker,
-            EventKind::IsrProposed { leader, .. } => *leader,
+
             _ => return,
         };
         let Some(state) = self.brokers.get_mut(&broker) else {
@@ -232,7 +229,7 @@ impl Journal {
                 state.role = Some((*leader, *epoch));
                 state.leads = false;
             }
-            EventKind::IsrProposed { isr, .. } => state.proposed = isr.clone(),
+
             EventKind::BrokerStopped { how, .. } => {
                 state.role = None;
                 state.leads = false;

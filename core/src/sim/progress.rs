@@ -11,8 +11,6 @@ use crate::kafka::record::ProducerStamp;
 pub struct ActiveStep {
     /// The step's index in the script.
     pub step: usize,
-    /// When the step began.
-    pub began: Millis,
     /// When the step ends if it is a `wait`, or times out if it is any other step.
     pub deadline: Millis,
 }

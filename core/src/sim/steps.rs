@@ -189,7 +189,7 @@ impl Simulation {
         if outcome == StepOutcome::Done && !self.is_done(&step.action) {
             self.progress.active = Some(ActiveStep {
                 step: index,
-                began: self.now,
+
                 deadline: self.now.plus(time_limit(&step.action)),
             });
         } else {

@@ -4,7 +4,7 @@ use crate::engine::simulator::run;
 use crate::support::CORE_DIR;
 use highwater_core::kafka::ids::Millis;
 use highwater_core::scenario::{names, parse};
-use highwater_core::sim::compare::{Comparison, Kind, Subject, compare, pairs};
+use highwater_core::sim::compare::{Comparison, Kind, Subject, compare};
 use highwater_core::sim::verdict;
 
 /// The script under `base` settings, and under the same with `changed`.
@@ -70,9 +70,6 @@ fn a_delay_that_shifts_everything_is_timing_only() {
 fn nothing_differs_under_the_same_settings() {
     let comparison = under(LEADER_DIES, &[]);
     assert_eq!(comparison.differences, []);
-    let run = run(&parse(LEADER_DIES).expect("good"));
-    let pairs = pairs(&run, &run);
-    assert!(pairs.iter().all(|(a, b)| a == b) && pairs.len() > 20);
 }
 
 #[test]

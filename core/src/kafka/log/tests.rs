@@ -155,7 +155,7 @@ fn an_epoch_without_records_is_forgotten_by_truncation_and_by_loading() {
     let mut log = log_of(&[(5, 0)]);
     assert!(log.assign_epoch(LeaderEpoch(1), Offset(5)));
     let mut loaded = log.clone();
-    assert_eq!(loaded.crash(Offset(9), None), 1);
+    assert_eq!(loaded.load_from_disk(Offset(9)), 1);
     assert_eq!(loaded.epochs().latest(), Some(LeaderEpoch(0)));
     assert_eq!(loaded.hw(), Offset(5));
     assert!(!log.truncate_to(Offset(8)));
@@ -172,14 +172,16 @@ fn a_power_loss_takes_what_was_not_flushed() {
         log.epochs().entries(),
         [(LeaderEpoch(1), Offset(7)), (LeaderEpoch(2), Offset(10))]
     );
-    assert_eq!(log.crash(Offset(3), Some(Offset(10))), 1);
+    log.lose_tail(Offset(10));
+    assert_eq!(log.load_from_disk(Offset(3)), 1);
     assert_eq!(
         (log.log_start(), log.hw(), log.leo()),
         (Offset(7), Offset(7), Offset(10))
     );
     assert_eq!(log.contains_record(7), None);
     assert_eq!(log.contains_record(8), Some(Offset(7)));
-    assert_eq!(log.crash(Offset(3), Some(Offset(0))), 1);
+    log.lose_tail(Offset(0));
+    assert_eq!(log.load_from_disk(Offset(3)), 1);
     assert_eq!((log.log_start(), log.leo()), (Offset(7), Offset(7)));
     assert!(log.batches().is_empty());
 }
@@ -299,7 +301,10 @@ fn apply(log: &mut Log, step: Step) {
             assert_eq!(log.delete_records(Offset(start)).is_ok(), allowed);
         }
         Step::Crash(hw, keep) => {
-            log.crash(Offset(hw), keep.map(Offset));
+            if let Some(keep) = keep {
+                log.lose_tail(Offset(keep));
+            }
+            log.load_from_disk(Offset(hw));
         }
         Step::Assign(epoch, start) => {
             log.assign_epoch(LeaderEpoch(epoch), Offset(start));
