@@ -84,7 +84,7 @@ mod words;
 pub use error::{Counted, Expected, ScriptError, SettingError};
 #[cfg(feature = "json")]
 pub use json::{from_json, to_json};
-pub use parser::{Parsed, parse, parse_with_lines};
+pub use parser::parse;
 pub use placement::{Placement, Voter};
 pub use printer::{print, print_action, print_step, print_when};
 pub use script::{Script, Statement, StepOrigin};

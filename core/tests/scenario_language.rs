@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use highwater_core::scenario::normalize;
 use highwater_core::scenario::{
-    Scenario, check, from_json, names, parse, parse_with_lines, print, print_step, to_json, verbs,
+    Scenario, Script, check, from_json, names, parse, print, print_step, to_json, verbs,
 };
 use proptest::collection::vec;
 use proptest::prelude::*;
@@ -23,12 +23,12 @@ proptest! {
         let scenario = arbitrary::scenario(&choices);
         prop_assert_eq!(check::check(&scenario), vec![]);
         let text = print(&scenario);
-        let parsed = parse_with_lines(&text).map_err(|e| TestCaseError::fail(format!("{text}\n{}", e[0])))?;
-        prop_assert_eq!(&parsed.scenario, &scenario, "{}", text);
-        prop_assert_eq!(print(&parsed.scenario), text.clone());
-        for (step, line) in scenario.steps.iter().zip(&parsed.step_lines) {
+        let parsed = Script::parse(&text).map_err(|e| TestCaseError::fail(format!("{text}\n{}", e[0])))?;
+        prop_assert_eq!(parsed.scenario(), &scenario, "{}", text);
+        prop_assert_eq!(print(parsed.scenario()), text.clone());
+        for (step, statement) in scenario.steps.iter().zip(parsed.statements()) {
             let printed = print_step(step);
-            prop_assert_eq!(text.lines().nth(*line as usize - 1), Some(printed.as_str()));
+            prop_assert_eq!(text.lines().nth(statement.line as usize - 1), Some(printed.as_str()));
         }
     }
 
@@ -80,10 +80,10 @@ proptest! {
 }
 
 fn refused_with_places(text: &str) -> Result<(), TestCaseError> {
-    match parse_with_lines(text) {
-        Ok(parsed) => {
-            let again = parse(&print(&parsed.scenario));
-            prop_assert_eq!(again, Ok(parsed.scenario));
+    match parse(text) {
+        Ok(scenario) => {
+            let again = parse(&print(&scenario));
+            prop_assert_eq!(again, Ok(scenario));
         }
         Err(errors) => {
             prop_assert!(!errors.is_empty() && errors.len() <= 20);

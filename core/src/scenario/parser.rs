@@ -28,19 +28,9 @@ pub const MAX_BYTES: usize = 1_000_000;
 /// Parsing stops after this many errors.
 pub const MAX_ERRORS: usize = 20;
 
-/// A scenario with the source line of each step.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Parsed {
-    /// The scenario.
-    pub scenario: Scenario,
-    /// The line of each step, from 1. The steps that one `repeat`, `restart` or broker list expands
-    /// to share a line.
-    pub step_lines: Vec<u32>,
-}
-
 /// Reads a script. See `docs/scenario-language.md` for the language.
 pub fn parse(text: &str) -> Result<Scenario, Vec<ScriptError>> {
-    parse_with_lines(text).map(|parsed| parsed.scenario)
+    parse_script(text).map(Scenario::from)
 }
 
 /// The position just after the end of `text`.
@@ -67,11 +57,6 @@ pub(crate) fn too_long(bytes: usize, max: usize) -> ScriptError {
         max,
     };
     start.error(&format!("{bytes} bytes"), expected)
-}
-
-/// Reads a script and keeps the line of each step.
-pub fn parse_with_lines(text: &str) -> Result<Parsed, Vec<ScriptError>> {
-    parse_script(text).map(|script| script.parsed)
 }
 
 pub(super) fn parse_script(text: &str) -> Result<Script, Vec<ScriptError>> {
@@ -154,7 +139,7 @@ pub(super) fn reparse_with_setup(
     setup: ScriptSetup,
 ) -> Result<Script, Vec<ScriptError>> {
     let mut parser = Parser::default();
-    parser.parsed.scenario.settings = setup.settings.clone();
+    parser.scenario.settings = setup.settings.clone();
     parser.setup = setup;
     parser.parse_lines(source, LineKind::Other);
     parser.finish(Arc::clone(source))
@@ -177,7 +162,7 @@ struct Pair {
 
 #[derive(Default)]
 struct Parser {
-    parsed: Parsed,
+    scenario: Scenario,
     /// The pairs of all `set` lines. They are applied together, so their order does not matter.
     pairs: Vec<Pair>,
     setup: ScriptSetup,
@@ -270,7 +255,7 @@ impl Parser {
         if !valid_title(title) {
             return Err(mark.error(title, Expected::Title));
         }
-        self.parsed.scenario.title = title.to_owned();
+        self.scenario.title = title.to_owned();
         Ok(())
     }
 
@@ -327,11 +312,11 @@ impl Parser {
             return Err(error);
         }
 
-        if self.parsed.scenario.start.is_some() {
+        if self.scenario.start.is_some() {
             return Err(first.mark.error(first.text, Expected::Once));
         }
         // The placeholder keeps an invalid `start` line from causing errors in the `broker` lines.
-        self.parsed.scenario.start = Some(Start::default());
+        self.scenario.start = Some(Start::default());
         self.marks.push((Place::Start(""), first.mark));
         let has_zones = rest.iter().any(|token| token.value.contains(ZONE_PREFIX));
         self.mentions_zones |= has_zones;
@@ -340,7 +325,7 @@ impl Parser {
         for (name, mark) in marks {
             self.marks.push((Place::Start(name), mark));
         }
-        self.parsed.scenario.start = Some(start_of(&form));
+        self.scenario.start = Some(start_of(&form));
         self.has_default_isr = form.get("isr").is_none();
 
         if has_zones || self.has_default_isr {
@@ -353,7 +338,7 @@ impl Parser {
 
     /// Fills in an omitted ISR. It depends on the `broker` lines, so call this after them.
     fn update_default_isr(&mut self) {
-        let scenario = &mut self.parsed.scenario;
+        let scenario = &mut self.scenario;
         if self.has_default_isr
             && let Some(start) = &mut scenario.start
         {
@@ -363,7 +348,7 @@ impl Parser {
 
     fn replica(&mut self, first: &Token<'_>, rest: &[Token<'_>], end: Mark) -> LineResult<()> {
         self.require_before_steps(first.mark, first.text)?;
-        let Some(start) = &mut self.parsed.scenario.start else {
+        let Some(start) = &mut self.scenario.start else {
             return Err(first.mark.error(first.text, Expected::AfterStart));
         };
 
@@ -405,7 +390,7 @@ impl Parser {
     /// Stops parsing with an error at `token` if adding `steps` steps would exceed the script's
     /// step limit.
     fn check_step_limit(&mut self, steps: usize, token: &Token<'_>) -> LineResult<()> {
-        self.hit_step_limit = steps > MAX_STEPS - self.parsed.scenario.steps.len();
+        self.hit_step_limit = steps > MAX_STEPS - self.scenario.steps.len();
         if self.hit_step_limit {
             return Err(token.mark.error(token.text, shorthand::STEP_LIMIT));
         }
@@ -419,25 +404,24 @@ impl Parser {
             Some(expander) => expander,
             None => {
                 self.update_default_isr();
-                let mut expander =
-                    Expander::new(self.setup.placement.clone(), &self.parsed.scenario);
+                let mut expander = Expander::new(self.setup.placement.clone(), &self.scenario);
                 self.push_steps(When::At(Millis(0)), expander.initial_actions(), line, token)?;
                 expander
             }
         };
-        let actions = expander.expand(line, &self.parsed.scenario);
+        let actions = expander.expand(line, &self.scenario);
         let failed_voters = expander.failed_voters();
         let active_voter = expander.active_voter();
         self.expander = Some(expander);
 
-        let first = self.parsed.scenario.steps.len();
+        let first = self.scenario.steps.len();
         self.push_steps(line.when, actions, line, token)?;
         self.mentions_zones |= line.text.contains(ZONE_PREFIX);
         self.statements.push(Statement {
             when: line.when,
             action: Arc::clone(&line.text),
             line: token.mark.line,
-            steps: first..self.parsed.scenario.steps.len(),
+            steps: first..self.scenario.steps.len(),
             failed_voters,
             active_voter,
             on_zone: match &line.targets[0] {
@@ -459,13 +443,12 @@ impl Parser {
         let has_records = line.marks.iter().any(|(name, _)| *name == "records");
         for Step { when, action } in consecutive_steps(when, actions) {
             self.check_step_limit(1, token)?;
-            let steps = &mut self.parsed.scenario.steps;
+            let steps = &mut self.scenario.steps;
             for &(name, mark) in &line.marks {
                 self.marks.push((Place::Step(steps.len(), name), mark));
             }
             let action = with_records(steps, action, has_records);
             steps.push(Step { when, action });
-            self.parsed.step_lines.push(token.mark.line);
         }
         Ok(())
     }
@@ -494,7 +477,7 @@ impl Parser {
         }
 
         self.has_invalid_setting = !self.errors.is_empty();
-        self.parsed.scenario.settings = self.setup.settings.clone();
+        self.scenario.settings = self.setup.settings.clone();
     }
 
     /// Runs [`check`] on the whole scenario. Skipped after a parse error, because the scenario is
@@ -505,18 +488,19 @@ impl Parser {
         }
 
         // A line that expands to several steps would otherwise repeat its error for each.
-        let mut faults = check(&self.parsed.scenario);
-        let lines = &self.parsed.step_lines;
+        let mut faults = check(&self.scenario);
+        let line_of = |step| {
+            let index = self.statements.partition_point(|it| it.steps.end <= step);
+            self.statements.get(index).map(|it| it.line)
+        };
         faults.dedup_by(|a, b| match (a.place, b.place) {
-            (Place::Step(a, _), Place::Step(b, _)) => a != b && lines.get(a) == lines.get(b),
+            (Place::Step(a, _), Place::Step(b, _)) => a != b && line_of(a) == line_of(b),
             _ => false,
         });
         for fault in faults.into_iter().take(MAX_ERRORS) {
             let mark = self.mark(fault.place);
             let mut error = mark.error(&fault.found, fault.expected);
-            if let (Expected::EpochUpTo(_), Some(start)) =
-                (&error.expected, &self.parsed.scenario.start)
-            {
+            if let (Expected::EpochUpTo(_), Some(start)) = (&error.expected, &self.scenario.start) {
                 error.instead = Some(format!("start … epoch={}", newest_epoch(start)));
             }
             self.errors.push(error);
@@ -528,7 +512,7 @@ impl Parser {
             return Ok(Script {
                 source,
                 setup: self.setup,
-                parsed: self.parsed,
+                scenario: self.scenario,
                 statements: self.statements,
                 mentions_zones: self.mentions_zones,
                 unexpanded_start: self.unexpanded_start,

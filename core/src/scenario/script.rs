@@ -7,7 +7,7 @@ use std::sync::Arc;
 
 use super::error::{ScriptError, SettingError};
 use super::names;
-use super::parser::{self, Parsed};
+use super::parser;
 use super::placement::Placement;
 use super::printer::{print, print_header, print_start, print_when, print_with_settings};
 use super::setup::{ScriptSetup, blamed_pair_index};
@@ -34,7 +34,7 @@ pub struct Script {
     /// `setup` has the current values.
     pub(super) source: Arc<str>,
     pub(super) setup: ScriptSetup,
-    pub(super) parsed: Parsed,
+    pub(super) scenario: Scenario,
     pub(super) statements: Vec<Statement>,
     pub(super) mentions_zones: bool,
     /// The `start` line, if its meaning depends on the settings: it names a zone, or has no `isr=`.
@@ -160,10 +160,7 @@ impl Script {
         Script {
             source: source.into(),
             setup: ScriptSetup::new(scenario.settings.clone(), client),
-            parsed: Parsed {
-                step_lines: statements.iter().map(|statement| statement.line).collect(),
-                scenario,
-            },
+            scenario,
             statements,
             mentions_zones: false,
             unexpanded_start: None,
@@ -181,7 +178,7 @@ impl Script {
 
     /// The scenario to simulate, with zones, voters and shorthand expanded into ordinary steps.
     pub fn scenario(&self) -> &Scenario {
-        &self.parsed.scenario
+        &self.scenario
     }
 
     /// The current settings, including the changes made since parsing.
@@ -329,7 +326,7 @@ impl Script {
             || self.unexpanded_start.is_some();
         if !depends_on_settings {
             let mut script = self.clone();
-            script.parsed.scenario.settings = setup.settings.clone();
+            script.scenario.settings = setup.settings.clone();
             script.setup = setup;
             return Ok(script);
         }
@@ -360,7 +357,7 @@ impl From<Scenario> for Script {
 
 impl From<Script> for Scenario {
     fn from(script: Script) -> Scenario {
-        script.parsed.scenario
+        script.scenario
     }
 }
 

@@ -3,9 +3,7 @@
 use highwater_core::clients::Client;
 use highwater_core::kafka::release::Version;
 use highwater_core::scenario::notices::invalid_configs;
-use highwater_core::scenario::{
-    from_json, names, parse, parse_with_lines, print, to_json, unmodelled,
-};
+use highwater_core::scenario::{Script, from_json, names, parse, print, to_json, unmodelled};
 
 use crate::engine::support::{leadership, run, scenario};
 
@@ -46,8 +44,10 @@ fn shorthand_equals_its_long_form() {
 
 #[test]
 fn expanded_steps_share_their_line() {
-    let parsed = parse_with_lines("repeat 3 then produce\n\nthen restart 1\nthen check").unwrap();
-    assert_eq!(parsed.step_lines, [1, 1, 1, 3, 3, 4]);
+    let script = Script::parse("repeat 3 then produce\n\nthen restart 1\nthen check").unwrap();
+    let line_of = |step| script.statements()[script.statement_of(step).unwrap()].line;
+    let lines: Vec<_> = (0..script.scenario().steps.len()).map(line_of).collect();
+    assert_eq!(lines, [1, 1, 1, 3, 3, 4]);
 }
 
 #[test]
