@@ -13,6 +13,7 @@ use super::settings::Acks;
 
 /// An event in a simulation run, with its time and cause.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub struct Event {
     /// The event's index in the run.
     pub id: EventId,
@@ -21,11 +22,12 @@ pub struct Event {
     /// The event's position among the events with the same timestamp, starting at 0.
     pub sequence: u32,
     /// The kind of event, with its details.
+    #[cfg_attr(feature = "json", serde(flatten))]
     pub kind: EventKind,
-    /// Why the event happened.
-    pub cause: Cause,
     /// Whether the event is idle polling or a heartbeat, with no visible effect.
     pub idle: bool,
+    /// Why the event happened.
+    pub cause: Cause,
 }
 
 impl Event {

@@ -13,10 +13,12 @@ use std::sync::Arc;
 
 /// A message and its delivery result.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub struct MessageRecord {
     /// The message id.
     pub id: MessageId,
     /// The message.
+    #[cfg_attr(feature = "json", serde(flatten))]
     pub message: Arc<Message>,
     /// When the message was sent.
     pub sent_at: Millis,

@@ -14,10 +14,8 @@ use super::replay::StepComparison;
 use super::run::Run;
 use super::verdict::Verdict;
 use crate::clients::Client;
-use crate::kafka::cause::Cause;
-use crate::kafka::event::{Event, EventKind};
-use crate::kafka::ids::{EventId, MessageId, Millis};
-use crate::kafka::message::Message;
+use crate::kafka::event::Event;
+use crate::kafka::ids::Millis;
 use crate::kafka::settings::Settings;
 use crate::scenario::Script;
 use crate::scenario::names;
@@ -44,8 +42,8 @@ struct RunJson<'a> {
     invalid_configs: Vec<InvalidConfig>,
     missing_features: Vec<MissingFeature>,
     steps: Vec<StepJson<'a>>,
-    events: Vec<EventJson<'a>>,
-    messages: Vec<MessageJson<'a>>,
+    events: &'a [Event],
+    messages: &'a [MessageRecord],
     verdict: Verdict,
     impact: ImpactJson,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -57,30 +55,6 @@ struct StepJson<'a> {
     step: String,
     #[serde(flatten)]
     record: &'a StepRecord,
-}
-
-/// An [`Event`] with its fields in the order that the JSON format uses.
-#[derive(Serialize)]
-struct EventJson<'a> {
-    id: EventId,
-    at: Millis,
-    sequence: u32,
-    #[serde(flatten)]
-    kind: &'a EventKind,
-    idle: bool,
-    cause: &'a Cause,
-}
-
-/// The JSON form of a [`MessageRecord`], which borrows the message instead of holding an `Arc`.
-#[derive(Serialize)]
-struct MessageJson<'a> {
-    id: MessageId,
-    #[serde(flatten)]
-    message: &'a Message,
-    sent_at: Millis,
-    sent_event: EventId,
-    arrived_at: Option<Millis>,
-    end_event: Option<EventId>,
 }
 
 #[derive(Serialize)]
@@ -149,8 +123,8 @@ fn document(run: &Run) -> RunJson<'_> {
                 record,
             })
             .collect(),
-        events: run.events.iter().map(event_of).collect(),
-        messages: run.messages.iter().map(message_of).collect(),
+        events: &run.events,
+        messages: &run.messages,
         impact: ImpactJson::new(&Impact::new(run, &verdict)),
         verdict,
         recording: None,
@@ -163,28 +137,6 @@ fn settings_by_name<S: Serializer>(settings: &Settings, serializer: S) -> Result
             .iter()
             .map(|setting| (setting.name, setting.get(settings))),
     )
-}
-
-fn event_of(event: &Event) -> EventJson<'_> {
-    EventJson {
-        id: event.id,
-        at: event.at,
-        sequence: event.sequence,
-        kind: &event.kind,
-        idle: event.idle,
-        cause: &event.cause,
-    }
-}
-
-fn message_of(record: &MessageRecord) -> MessageJson<'_> {
-    MessageJson {
-        id: record.id,
-        message: &record.message,
-        sent_at: record.sent_at,
-        sent_event: record.sent_event,
-        arrived_at: record.arrived_at,
-        end_event: record.end_event,
-    }
 }
 
 #[cfg(test)]

@@ -15,7 +15,7 @@ mod step_result;
 
 pub use compare::compare_state;
 pub use observation::observe;
-pub use report::{ComparedValue, Difference, Omission, Report, StepComparison, StepReport};
+pub use report::{ComparedValue, Omission, Report, StepComparison, StepReport};
 pub use settled::short_pause;
 
 use crate::kafka::ids::Millis;

@@ -33,7 +33,7 @@ pub struct StepReport {
 
 /// One value as recorded on the real cluster and as computed by the model, both formatted as in
 /// recordings.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, serde::Serialize)]
 pub struct ComparedValue {
     /// The value's name, such as `leader`, `hw/2`, `acks/p1` or `result`.
     pub name: String,
@@ -62,17 +62,6 @@ pub enum Omission {
     PartitionRecord,
 }
 
-/// A value on which the recording and the model disagree.
-#[derive(Clone, Debug, PartialEq, Eq, serde::Serialize)]
-pub struct Difference {
-    /// The value's name, such as `leader`, `hw/2`, `acks/p1` or `result`.
-    pub name: String,
-    /// The value on the real cluster.
-    pub recorded: String,
-    /// The value in the simulation.
-    pub model: String,
-}
-
 /// A summary of a [`StepReport`].
 #[derive(Clone, Debug, PartialEq, Eq, serde::Serialize)]
 pub struct StepComparison {
@@ -83,10 +72,7 @@ pub struct StepComparison {
     /// The number of values compared.
     pub compared: usize,
     /// The values that differ between the real cluster and the simulation.
-    pub differences: Vec<Difference>,
-    /// The simulated cluster's whole state after this step.
-    #[serde(skip)]
-    pub model: Observation,
+    pub differences: Vec<ComparedValue>,
 }
 
 impl Report {
@@ -133,17 +119,11 @@ impl Report {
 
     /// Lists, for each step, where the simulation differs from the recorded cluster.
     pub fn comparisons(&self) -> Vec<StepComparison> {
-        let difference = |value: ComparedValue| Difference {
-            name: value.name,
-            recorded: value.recorded,
-            model: value.model,
-        };
         let summary = |step: &StepReport| StepComparison {
             step: step.step,
             at: step.at,
             compared: step.values.len(),
-            differences: step.differences().cloned().map(difference).collect(),
-            model: step.model.clone(),
+            differences: step.differences().cloned().collect(),
         };
         self.steps.iter().map(summary).collect()
     }
