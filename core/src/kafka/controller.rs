@@ -41,7 +41,7 @@ use super::settings::Settings;
 use super::sink::Sink;
 use super::topic::TopicConfig;
 use elr_index::ElrIndex;
-use explain::{ChangeCause, ElectionInputs};
+use explain::ChangeCause;
 
 /// The controller's record of a broker. With ZooKeeper, `fenced` means that its ephemeral node is
 /// gone.
@@ -384,9 +384,7 @@ impl Controller {
         exclusions: Exclusions,
         because: ChangeCause,
     ) {
-        if let Some(built) = self.leader_and_isr_update(step, exclusions) {
-            self.commit(step, built, because);
-        }
+        self.commit(step, self.leader_and_isr_update(step, exclusions), because);
     }
 
     /// Builds a leader and ISR change without committing it. Returns `None` if nothing changes.
@@ -407,31 +405,33 @@ impl Controller {
             .build()
     }
 
-    /// Applies a partition change, advances the metadata offset and emits a `PartitionChanged`
-    /// event.
+    /// Applies a partition change, if there is one: advances the metadata offset and emits a
+    /// `PartitionChanged` event.
     fn commit<S: Sink>(
         &mut self,
         step: &mut Step<'_, S>,
-        built: BuiltChange,
+        built: Option<BuiltChange>,
         because: ChangeCause,
-    ) -> Option<EventId> {
-        let inputs = ElectionInputs::at(self, step.rules);
-        let after = built.change.merge_into(&self.partition);
-        self.removed_leader.take_if(|_| after.leader.is_some());
-        let before = std::mem::replace(&mut self.partition, after);
-        self.advance_offset();
+    ) {
+        let Some(BuiltChange { change, election }) = built else {
+            return;
+        };
+        let after = change.merge_into(&self.partition);
 
-        let (after, election) = (&self.partition, built.election);
         step.sink.event(|| {
-            let cause = inputs.cause(&before, after, election, because);
+            let cause = self.explain_change(step.rules, &after, election, because);
             let kind = EventKind::PartitionChanged {
-                before: Box::new(before),
+                before: Box::new(self.partition.clone()),
                 after: Box::new(after.clone()),
                 reason: because.reason,
                 election,
             };
             (kind, cause)
-        })
+        });
+
+        self.removed_leader.take_if(|_| after.leader.is_some());
+        self.partition = after;
+        self.advance_offset();
     }
 }
 

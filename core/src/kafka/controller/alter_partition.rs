@@ -44,7 +44,7 @@ impl Controller {
             matches!(built.change.leader, Some(leader) if leader != Some(request.broker));
         let reason = ChangeReason::AlterPartition(request.broker);
         let why = because(reason, Rule::AlterPartitionValidation, None);
-        self.commit(step, built, why);
+        self.commit(step, Some(built), why);
 
         if leader_changed && step.zookeeper() {
             // With ZooKeeper, the leader's ISR write succeeds. The controller elects the new leader

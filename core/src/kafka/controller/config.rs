@@ -94,7 +94,7 @@ impl Controller {
 
         self.elr_index.cleared(&self.partition.elr);
         let why = because(ChangeReason::ElrCleared, Rule::ClearElr, trigger);
-        self.commit(step, built, why);
+        self.commit(step, Some(built), why);
     }
 }
 

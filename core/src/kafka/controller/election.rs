@@ -1,6 +1,6 @@
 //! Elections triggered by a client, a script or a timer (`kafka-rules.md` 5.5, 5.6).
 
-use super::{ChangeCause, Controller, Exclusions, Step, because};
+use super::{Controller, Exclusions, Step, because};
 use crate::kafka::cause::{Cause, Rule};
 use crate::kafka::change_builder::{BuiltChange, ElectionType, PartitionChangeBuilder};
 use crate::kafka::context::Context;
@@ -80,7 +80,7 @@ impl Controller {
         };
 
         let built = built.ok_or(release.error_for(error))?;
-        self.commit(step, built, because(reason, Rule::ElectLeaders, None));
+        self.commit(step, Some(built), because(reason, Rule::ElectLeaders, None));
         Ok(())
     }
 
@@ -97,7 +97,7 @@ impl Controller {
         let why = because(reason, Rule::UncleanTimer, None);
         self.act(context, sink, |controller, step| {
             let built = controller.build_election(step.rules, ElectionType::Unclean);
-            controller.commit_if_changed(step, built, why);
+            controller.commit(step, built, why);
         });
     }
 
@@ -124,19 +124,8 @@ impl Controller {
             } else {
                 controller.zookeeper_election(step.rules, ElectionKind::Preferred)
             };
-            controller.commit_if_changed(step, built, why);
+            controller.commit(step, built, why);
         });
-    }
-
-    fn commit_if_changed<S: Sink>(
-        &mut self,
-        step: &mut Step<'_, S>,
-        built: Option<BuiltChange>,
-        why: ChangeCause,
-    ) {
-        if let Some(built) = built {
-            self.commit(step, built, why);
-        }
     }
 
     fn build_election(&self, rules: &Rules, election: ElectionType) -> Option<BuiltChange> {

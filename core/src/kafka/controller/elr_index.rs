@@ -53,9 +53,7 @@ impl Controller {
             unclean: Some(broker),
             ..Exclusions::default()
         };
-        let Some(built) = self.leader_and_isr_update(step, exclusions) else {
-            return;
-        };
+        let built = self.leader_and_isr_update(step, exclusions);
         for _ in 0..entries {
             self.commit(step, built.clone(), why);
         }

@@ -4,7 +4,7 @@
 use super::Controller;
 use crate::kafka::cause::{Cause, Quantity, Rule};
 use crate::kafka::event::{ChangeReason, Election};
-use crate::kafka::ids::{BrokerId, BrokerSet, EventId};
+use crate::kafka::ids::{BrokerSet, EventId};
 use crate::kafka::partition::PartitionState;
 use crate::kafka::rules::Rules;
 
@@ -19,51 +19,18 @@ pub(super) struct ChangeCause {
     pub trigger: Option<EventId>,
 }
 
-/// The inputs of an election other than the partition state.
-pub(super) struct ElectionInputs {
-    min_isr: u32,
-    unclean_election: bool,
-    replicas: Vec<ReplicaStatus>,
-}
-
-/// The parts of a replica's registration that decide whether it can be elected.
-struct ReplicaStatus {
-    id: BrokerId,
-    /// An unregistered broker counts as fenced.
-    fenced: bool,
-    shutting_down: bool,
-}
-
-impl ElectionInputs {
-    /// Copies the election inputs from the controller's current state.
-    pub fn at(controller: &Controller, rules: &Rules) -> ElectionInputs {
-        let replicas = controller.partition.replicas.iter().map(|id| {
-            let registration = controller.brokers.get(id);
-            let fenced = registration.is_none_or(|r| r.fenced);
-            let shutting_down = registration.is_some_and(|r| r.in_controlled_shutdown);
-            ReplicaStatus {
-                id: *id,
-                fenced,
-                shutting_down,
-            }
-        });
-        ElectionInputs {
-            min_isr: controller.effective_min_isr(),
-            unclean_election: controller.unclean_enabled(rules),
-            replicas: replicas.collect(),
-        }
-    }
-
-    /// Builds the explanation of a partition change. It cites the election rule if a leader
-    /// election took place. Otherwise it cites the rule that updated the ELR or requested the
-    /// change.
-    pub fn cause(
+impl Controller {
+    /// Explains a change from the current partition state to `after`. It cites the election rule
+    /// if a leader election took place, and otherwise the rule that updated the ELR or requested
+    /// the change.
+    pub(super) fn explain_change(
         &self,
-        before: &PartitionState,
+        rules: &Rules,
         after: &PartitionState,
         election: Election,
         because: ChangeCause,
     ) -> Cause {
+        let before = &self.partition;
         let preferred = after.replicas.first().copied();
         let seeks_preferred = matches!(
             because.reason,
@@ -91,16 +58,18 @@ impl ElectionInputs {
             .number(Quantity::ControllerIsr, &before.isr)
             .number(Quantity::Elr, &before.elr)
             .number(Quantity::LastKnownElr, last_known_elr)
-            .number(Quantity::MinIsr, self.min_isr)
-            .number(Quantity::UncleanElection, self.unclean_election);
+            .number(Quantity::MinIsr, self.effective_min_isr())
+            .number(Quantity::UncleanElection, self.unclean_enabled(rules));
 
         if rule == Rule::ElectPreferred {
             cause = cause.number(Quantity::Preferred, preferred);
         }
-        for replica in &self.replicas {
-            cause = cause.number(Quantity::Fenced(replica.id), replica.fenced);
-            if replica.shutting_down {
-                cause = cause.number(Quantity::InControlledShutdown(replica.id), true);
+        for &id in &before.replicas {
+            // An unregistered broker counts as fenced.
+            let registration = self.brokers.get(&id);
+            cause = cause.number(Quantity::Fenced(id), registration.is_none_or(|r| r.fenced));
+            if registration.is_some_and(|r| r.in_controlled_shutdown) {
+                cause = cause.number(Quantity::InControlledShutdown(id), true);
             }
         }
         cause

@@ -3,7 +3,6 @@
 
 use super::{Controller, Exclusions, Step, because};
 use crate::kafka::cause::Rule;
-use crate::kafka::change_builder::BuiltChange;
 use crate::kafka::context::Context;
 use crate::kafka::error::KafkaError;
 use crate::kafka::event::{ChangeReason, Election};
@@ -76,7 +75,8 @@ impl Controller {
         }
 
         let built = builder.build();
-        self.commit_assignment(step, built, ChangeReason::Reassignment);
+        let why = because(ChangeReason::Reassignment, Rule::Reassignment, None);
+        self.commit(step, built, why);
         Ok(())
     }
 
@@ -123,18 +123,12 @@ impl Controller {
             built.election = Election::Unclean;
         }
 
-        self.commit_assignment(step, built, ChangeReason::ReassignmentCancelled);
+        let why = because(
+            ChangeReason::ReassignmentCancelled,
+            Rule::Reassignment,
+            None,
+        );
+        self.commit(step, built, why);
         Ok(())
-    }
-
-    fn commit_assignment<S: Sink>(
-        &mut self,
-        step: &mut Step<'_, S>,
-        built: Option<BuiltChange>,
-        reason: ChangeReason,
-    ) {
-        if let Some(built) = built {
-            self.commit(step, built, because(reason, Rule::Reassignment, None));
-        }
     }
 }

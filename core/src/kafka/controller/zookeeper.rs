@@ -60,9 +60,7 @@ impl Controller {
                 self.zookeeper_change(step.rules, isr, Some((winner, how)))
             }
         };
-        if let Some(built) = built {
-            self.commit(step, built, because(reason, Rule::Fence, trigger));
-        }
+        self.commit(step, built, because(reason, Rule::Fence, trigger));
     }
 
     /// Holds an election when a broker returns, if there is no live leader
@@ -93,10 +91,9 @@ impl Controller {
             // although clients see no leader.
             return;
         }
-        if let Some(built) = self.zookeeper_change(step.rules, isr, Some((winner, how))) {
-            let reason = ChangeReason::Unfenced(broker);
-            self.commit(step, built, because(reason, Rule::Unfence, trigger));
-        }
+        let built = self.zookeeper_change(step.rules, isr, Some((winner, how)));
+        let reason = ChangeReason::Unfenced(broker);
+        self.commit(step, built, because(reason, Rule::Unfence, trigger));
     }
 
     /// Elects a leader for an offline partition as soon as its topic enables unclean election, as
@@ -116,10 +113,9 @@ impl Controller {
         {
             return;
         }
-        if let Some(built) = self.zookeeper_election(step.rules, ElectionKind::Unclean) {
-            let why = because(ChangeReason::UncleanElection, Rule::AlterConfig, trigger);
-            self.commit(step, built, why);
-        }
+        let built = self.zookeeper_election(step.rules, ElectionKind::Unclean);
+        let why = because(ChangeReason::UncleanElection, Rule::AlterConfig, trigger);
+        self.commit(step, built, why);
     }
 
     /// Starts a reassignment from the original replicas to `target`, in place of any in progress
@@ -195,7 +191,7 @@ impl Controller {
             ..PartitionChange::default()
         };
         let why = because(reason, Rule::Reassignment, None);
-        self.commit(step, BuiltChange { change, election }, why);
+        self.commit(step, Some(BuiltChange { change, election }), why);
         Ok(())
     }
 
