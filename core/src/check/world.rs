@@ -292,10 +292,7 @@ impl World {
     }
 
     pub fn context(&self) -> Context<'_> {
-        Context {
-            settings: &self.settings,
-            now: NOW,
-        }
+        self.settings.at(NOW)
     }
 
     fn view_of(&self, broker: &Broker) -> View {

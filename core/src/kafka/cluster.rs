@@ -116,13 +116,7 @@ impl Cluster {
         now: Millis,
         act: impl FnOnce(&mut Controller, &Context<'_>) -> R,
     ) -> R {
-        act(
-            &mut self.controller,
-            &Context {
-                settings: &self.settings,
-                now,
-            },
-        )
+        act(&mut self.controller, &self.settings.at(now))
     }
 
     /// Calls `act` with the given broker, if that broker exists.
@@ -132,10 +126,7 @@ impl Cluster {
         broker: BrokerId,
         act: impl FnOnce(&mut Broker, &Context<'_>),
     ) {
-        let context = Context {
-            settings: &self.settings,
-            now,
-        };
+        let context = self.settings.at(now);
         if let Some(broker) = self.brokers.iter_mut().find(|b| b.id == broker) {
             act(broker, &context);
         }

@@ -13,6 +13,16 @@ pub struct Context<'a> {
     pub now: Millis,
 }
 
+impl Settings {
+    /// The context of a transition that happens at `now` under these settings.
+    pub fn at(&self, now: Millis) -> Context<'_> {
+        Context {
+            settings: self,
+            now,
+        }
+    }
+}
+
 impl Context<'_> {
     /// The version-dependent Kafka behaviour that this run uses.
     pub fn rules(&self) -> &Rules {

@@ -4,7 +4,7 @@
 use super::topic::Topic;
 use crate::kafka::broker::{Broker, Process};
 use crate::kafka::ids::BrokerId;
-use crate::kafka::message::{MetadataImage, Node};
+use crate::kafka::message::MetadataImage;
 use crate::kafka::rules::{ControllerKind, Version};
 use crate::sim::Simulation;
 
@@ -30,7 +30,7 @@ pub fn describe(simulation: &Simulation, topic: &Topic) -> Described {
 
     let settings = &simulation.cluster.settings;
     let kraft = settings.rules.controller == ControllerKind::KRaft;
-    if kraft && !serving().any(|broker| reaches_controller(simulation, broker.id)) {
+    if kraft && !serving().any(|broker| simulation.reaches_controller(broker.id)) {
         return Described::NoAnswer;
     }
     Described::Lines(of_broker(simulation, newest, topic))
@@ -44,13 +44,6 @@ pub fn serving(simulation: &Simulation) -> impl Iterator<Item = &Broker> {
             && broker.process != Process::Registering
             && !simulation.is_unresponsive(broker.id)
     })
-}
-
-fn reaches_controller(simulation: &Simulation, broker: BrokerId) -> bool {
-    simulation.cluster.controller.running
-        && !simulation
-            .network
-            .is_cut(Node::Broker(broker), Node::Controller)
 }
 
 /// The topic line and the partition line, according to this broker's metadata.

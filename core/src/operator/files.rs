@@ -29,10 +29,7 @@ pub struct File {
 /// shutdown).
 pub fn files(simulation: &Simulation, journal: &Journal, topic: &Topic) -> Vec<File> {
     let cluster = &simulation.cluster;
-    let context = Context {
-        settings: &cluster.settings,
-        now: simulation.now,
-    };
+    let context = simulation.context();
     let replicas = &cluster.controller.partition.replicas;
     cluster
         .brokers

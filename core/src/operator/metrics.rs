@@ -48,10 +48,7 @@ pub fn metrics(
     topic: &Topic,
 ) -> Vec<Metric> {
     let cluster = &simulation.cluster;
-    let context = Context {
-        settings: &cluster.settings,
-        now: simulation.now,
-    };
+    let context = simulation.context();
     let counts = Counts::of(events, messages);
 
     let mut list = MetricList::default();

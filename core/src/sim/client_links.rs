@@ -64,16 +64,7 @@ impl Simulation {
             return;
         };
         if self.verify_transaction(id, broker, request, recorder) {
-            let trigger = recorder.trigger();
-            self.input(
-                recorder,
-                trigger,
-                &Input::Message {
-                    id,
-                    message,
-                    response_lost: false,
-                },
-            );
+            self.deliver(id, message, recorder);
         }
 
         // No response will free the connection for its next request, so free it now.

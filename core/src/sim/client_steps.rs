@@ -3,7 +3,6 @@
 use super::event_log::Recorder;
 use super::simulation::Simulation;
 use crate::kafka::cause::Rule;
-use crate::kafka::context::Context;
 use crate::kafka::error::KafkaError;
 use crate::kafka::event::Outcome;
 use crate::kafka::ids::{EventId, LeaderEpoch, Offset, SendId};
@@ -67,10 +66,7 @@ impl Simulation {
 
         self.with_outputs(recorder, Some(event), |simulation, outputs| {
             let cluster = &mut simulation.cluster;
-            let context = Context {
-                settings: &cluster.settings,
-                now,
-            };
+            let context = cluster.settings.at(now);
             cluster.producer.enqueue(&context, &spec, identity, outputs);
             if let Some(error) = thrown {
                 cluster.producer.finish(

@@ -271,10 +271,7 @@ impl Simulation {
             .or(leader)
             .and_then(|id| self.cluster.broker(id))
             .filter(|b| b.is_up());
-        let context = Context {
-            settings: &self.cluster.settings,
-            now: self.now,
-        };
+        let context = self.context();
 
         let (answer, rule) = match (action, broker) {
             (_, None) => (QueryAnswer::NoLeader, Rule::FetchNotLeader),
@@ -298,15 +295,8 @@ impl Simulation {
                 Rule::FetchRead,
             ),
             (Action::ListOffset { isolation }, Some(broker)) => {
-                let asked = ListOffsetsRequest {
-                    replica: None,
-                    isolation: *isolation,
-                    current_leader_epoch: None,
-                };
-                (
-                    QueryAnswer::Latest(broker.latest_offset(&asked, &context)),
-                    Rule::ListOffsets,
-                )
+                let latest = latest_for_client(broker, &context, *isolation);
+                (QueryAnswer::Latest(latest), Rule::ListOffsets)
             }
             (Action::EpochEnd { epoch, .. }, Some(broker)) => {
                 (epoch_end(broker, &context, *epoch), Rule::EpochEnd)
@@ -394,14 +384,18 @@ pub fn latest_at_leader(
 ) -> Option<Result<Offset, KafkaError>> {
     let leader = simulation.cluster.controller.partition.leader?;
     let broker = simulation.cluster.broker(leader).filter(|b| b.is_up())?;
-    let context = Context {
-        settings: &simulation.cluster.settings,
-        now: simulation.now,
-    };
+    Some(latest_for_client(broker, &simulation.context(), isolation))
+}
+
+fn latest_for_client(
+    broker: &Broker,
+    context: &Context<'_>,
+    isolation: Isolation,
+) -> Result<Offset, KafkaError> {
     let asked = ListOffsetsRequest {
         replica: None,
         isolation,
         current_leader_epoch: None,
     };
-    Some(broker.latest_offset(&asked, &context))
+    broker.latest_offset(&asked, context)
 }

@@ -6,7 +6,6 @@ use super::simulation::Simulation;
 use super::transaction_state::{Transaction, Transactions};
 use crate::kafka::broker::{Broker, Process};
 use crate::kafka::cluster::Cluster;
-use crate::kafka::context::Context;
 use crate::kafka::ids::{BrokerId, Millis, Offset};
 use crate::kafka::leader::Leader;
 use crate::kafka::release::Feature;
@@ -108,10 +107,7 @@ impl Conditions {
             }
         };
 
-        let context = Context {
-            settings: &cluster.settings,
-            now,
-        };
+        let context = simulation.context();
         let below_min_isr = min_isr_blocker(leader, broker.effective_min_isr(&context));
 
         if broker.hw() >= broker.leo() {

@@ -579,10 +579,7 @@ fn unavailable(simulation: &Simulation) -> Option<Unavailable> {
     };
 
     let size = u32::try_from(broker.committed_isr().len()).unwrap_or(u32::MAX);
-    let min = broker.effective_min_isr(&Context {
-        settings: &cluster.settings,
-        now: simulation.now,
-    });
+    let min = broker.effective_min_isr(&simulation.context());
     (size < min && cluster.settings.acks == Acks::All)
         .then_some(Unavailable::BelowMinIsr { isr: size, min })
 }

@@ -118,13 +118,7 @@ fn broker_has_work(simulation: &Simulation, broker: &Broker) -> bool {
     let Some(registration) = controller.brokers.get(&broker.id) else {
         return false;
     };
-    let reaches_controller = controller.running
-        && !simulation
-            .network
-            .is_cut(Node::Broker(broker.id), Node::Controller)
-        && !simulation
-            .network
-            .is_cut(Node::Controller, Node::Broker(broker.id));
+    let reaches_controller = simulation.reaches_controller(broker.id);
 
     let session_will_expire = controller.running && !registration.fenced;
     if simulation.is_unresponsive(broker.id) {
@@ -159,13 +153,10 @@ fn follower_has_work(simulation: &Simulation, broker: &Broker) -> bool {
         .gates
         .get(&broker.id)
         .is_none_or(|gate| !gate.held);
-    let link_open = !simulation
+    let is_cut = simulation
         .network
-        .is_cut(Node::Broker(broker.id), Node::Broker(leader.id))
-        && !simulation
-            .network
-            .is_cut(Node::Broker(leader.id), Node::Broker(broker.id));
-    if !gate_open || !link_open || follower.phase == Phase::Failed {
+        .is_cut(Node::Broker(broker.id), Node::Broker(leader.id));
+    if !gate_open || is_cut || follower.phase == Phase::Failed {
         return false;
     }
 
@@ -182,10 +173,7 @@ fn leader_has_work(simulation: &Simulation, leader: &Broker) -> bool {
     let Some(state) = leader.leader() else {
         return false;
     };
-    let reaches_controller = simulation.cluster.controller.running
-        && !simulation
-            .network
-            .is_cut(Node::Broker(leader.id), Node::Controller);
+    let reaches_controller = simulation.reaches_controller(leader.id);
     let held = simulation.network.holds_alter_partition(leader.id);
     let awaits_isr_response =
         state.pending.as_ref().is_some_and(|p| !p.stuck) && reaches_controller && !held;

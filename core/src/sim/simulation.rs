@@ -15,6 +15,7 @@ use crate::kafka::broker::{Broker, Process};
 use crate::kafka::cause::{Cause, Rule};
 use crate::kafka::cluster::{Cluster, Input};
 use crate::kafka::consumer::Consumer;
+use crate::kafka::context::Context;
 use crate::kafka::controller::{Controller, is_kept_without_controller};
 use crate::kafka::event::{EventKind, Loss};
 use crate::kafka::ids::{BrokerId, EventId, MessageId, Millis, Offset};
@@ -341,16 +342,7 @@ impl Simulation {
         if let Some(request) = message.reply_to {
             self.end_fetch_round(request);
         }
-        let trigger = recorder.trigger();
-        self.input(
-            recorder,
-            trigger,
-            &Input::Message {
-                id,
-                message,
-                response_lost: false,
-            },
-        );
+        self.deliver(id, message, recorder);
     }
 
     /// Why a message that is due now cannot be delivered, if it cannot.
@@ -436,6 +428,27 @@ impl Simulation {
                     .follow(&cluster.controller.partition, sorted);
             }
         });
+    }
+
+    /// Passes a message to its receiver, as a consequence of the latest event.
+    pub(super) fn deliver(&mut self, id: MessageId, message: &Message, recorder: &mut Recorder) {
+        let input = Input::Message {
+            id,
+            message,
+            response_lost: false,
+        };
+        self.input(recorder, recorder.trigger(), &input);
+    }
+
+    /// The settings and the current time.
+    pub fn context(&self) -> Context<'_> {
+        self.cluster.settings.at(self.now)
+    }
+
+    /// Whether the controller runs and the link between it and `broker` is not cut.
+    pub(crate) fn reaches_controller(&self, broker: BrokerId) -> bool {
+        let is_cut = self.network.is_cut(Node::Broker(broker), Node::Controller);
+        self.cluster.controller.running && !is_cut
     }
 
     /// Runs `act`, schedules the messages and timers that it produces, and closes the connections

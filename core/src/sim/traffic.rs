@@ -3,7 +3,6 @@
 
 use super::event_log::Recorder;
 use super::simulation::Simulation;
-use crate::kafka::context::Context;
 use crate::kafka::ids::{EventId, Millis};
 use crate::scenario::{Produce, Traffic};
 
@@ -51,10 +50,7 @@ impl Simulation {
         });
         self.with_outputs(recorder, Some(step), |simulation, outputs| {
             let cluster = &mut simulation.cluster;
-            let context = Context {
-                settings: &cluster.settings,
-                now: simulation.now,
-            };
+            let context = cluster.settings.at(simulation.now);
             cluster
                 .producer
                 .enqueue_traffic(&context, &spec, identity, outputs);

@@ -277,10 +277,7 @@ impl Simulation {
                 Some(error) => cluster.producer.abort_unsent(
                     identity,
                     error,
-                    &Context {
-                        settings: &cluster.settings,
-                        now,
-                    },
+                    &cluster.settings.at(now),
                     outputs,
                 ),
                 None => cluster.dispatch(now, outputs),
@@ -384,10 +381,7 @@ impl Simulation {
                 end,
                 expires,
             } => {
-                let context = Context {
-                    settings: &self.cluster.settings,
-                    now,
-                };
+                let context = self.cluster.settings.at(now);
                 let leader = self
                     .cluster
                     .broker(broker)

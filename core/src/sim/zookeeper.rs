@@ -7,7 +7,6 @@ use crate::kafka::broker::{Broker, Process};
 use crate::kafka::cluster::Input;
 use crate::kafka::error::KafkaError;
 use crate::kafka::ids::EventId;
-use crate::kafka::message::Node;
 use crate::kafka::rules::ControllerKind;
 use crate::kafka::sink::Timer;
 use crate::scenario::value::{Action, ConfigChange, StepOutcome};
@@ -21,9 +20,7 @@ impl Simulation {
             matches!(broker.process, Process::Running | Process::ShuttingDown)
                 && controller.is_active(broker.id)
                 && !self.is_unresponsive(broker.id)
-                && !self
-                    .network
-                    .is_cut(Node::Broker(broker.id), Node::Controller)
+                && self.reaches_controller(broker.id)
         };
         self.cluster.settings.rules.controller == ControllerKind::ZooKeeper
             && controller.running

@@ -3,7 +3,6 @@
 
 use super::Cluster;
 use crate::kafka::broker::{Broker, Process};
-use crate::kafka::context::Context;
 use crate::kafka::ids::{BrokerId, LeaderEpoch, Millis};
 use crate::kafka::message::{Body, Message, MetadataImage, Node};
 use crate::kafka::producer::{LeaderLookup, METADATA_MAX_AGE};
@@ -131,18 +130,12 @@ impl Cluster {
                     }
                 }
 
-                let context = Context {
-                    settings: &self.settings,
-                    now,
-                };
+                let context = self.settings.at(now);
                 self.producer.answered(&context, request, response, sink);
             }
             Body::Disconnected => {
                 self.refresh_producer_metadata();
-                let context = Context {
-                    settings: &self.settings,
-                    now,
-                };
+                let context = self.settings.at(now);
                 self.producer
                     .disconnected(&context, request, response_lost, sink);
             }
@@ -154,10 +147,7 @@ impl Cluster {
 
     /// Sends the batches that the producer may send now.
     pub fn dispatch<S: Sink>(&mut self, now: Millis, sink: &mut S) {
-        let context = Context {
-            settings: &self.settings,
-            now,
-        };
+        let context = self.settings.at(now);
         let lookup = self.producer_lookup();
         self.producer.awaits_metadata |= !lookup.cached_up && !self.has_metadata_for_producer();
         self.producer.dispatch(&context, lookup, sink);
@@ -172,10 +162,7 @@ impl Cluster {
         let Some(request) = message.reply_to else {
             return;
         };
-        let context = Context {
-            settings: &self.settings,
-            now,
-        };
+        let context = self.settings.at(now);
         let consumer = &mut self.consumer;
         let polls_again = match &message.body {
             Body::FetchResponse(response) => {
@@ -198,10 +185,7 @@ impl Cluster {
     /// Lets the consumer send its next request.
     pub fn poll<S: Sink>(&mut self, now: Millis, sink: &mut S) {
         let lookup = self.lookup_through(&self.consumer.reachability, self.consumer.asks);
-        let context = Context {
-            settings: &self.settings,
-            now,
-        };
+        let context = self.settings.at(now);
         let is_up = |id| {
             self.brokers
                 .iter()
@@ -215,10 +199,7 @@ impl Cluster {
     }
 
     pub(super) fn client_timer<S: Sink>(&mut self, now: Millis, timer: Timer, sink: &mut S) {
-        let context = Context {
-            settings: &self.settings,
-            now,
-        };
+        let context = self.settings.at(now);
         match timer {
             Timer::ConsumerFetch { generation } if generation == self.consumer.generation => {
                 return self.poll(now, sink);
@@ -228,10 +209,7 @@ impl Cluster {
                 if self.producer.awaiting(send, attempt).is_some() =>
             {
                 self.refresh_producer_metadata();
-                let context = Context {
-                    settings: &self.settings,
-                    now,
-                };
+                let context = self.settings.at(now);
                 self.producer
                     .request_timed_out(&context, send, attempt, sink);
             }

@@ -4,7 +4,6 @@
 //! consumer pauses instead, and is woken as soon as the response would differ, so it reads no later.
 
 use crate::kafka::cluster::Cluster;
-use crate::kafka::context::Context;
 use crate::kafka::ids::Millis;
 use crate::kafka::message::Body;
 use crate::kafka::sink::Sink;
@@ -41,10 +40,7 @@ impl Cluster {
         let Some(broker) = consumer.connected_to.and_then(|id| self.broker(id)) else {
             return false;
         };
-        let context = Context {
-            settings: &self.settings,
-            now,
-        };
+        let context = self.settings.at(now);
         let read_replica = consumer
             .connected_to
             .filter(|id| consumer.asks != Some(*id));

@@ -2,7 +2,6 @@
 //! be compared.
 
 use crate::kafka::broker::Broker;
-use crate::kafka::context::Context;
 use crate::kafka::error::KafkaError;
 use crate::kafka::event::Outcome;
 use crate::kafka::producer::CallState;
@@ -15,10 +14,7 @@ use crate::sim::{Simulation, latest_at_leader};
 pub fn observe(simulation: &Simulation) -> Observation {
     let cluster = &simulation.cluster;
     let partition = &cluster.controller.partition;
-    let context = Context {
-        settings: &cluster.settings,
-        now: simulation.now,
-    };
+    let context = simulation.context();
     let replicas = || {
         cluster
             .brokers
