@@ -4,7 +4,6 @@ use super::agenda::Due;
 use super::event_log::Recorder;
 use super::simulation::Simulation;
 use crate::kafka::cause::Rule;
-use crate::kafka::cluster::Input;
 use crate::kafka::event::EventKind;
 use crate::kafka::ids::MessageId;
 use crate::kafka::message::{Body, Message, Node};
@@ -50,8 +49,7 @@ impl Simulation {
         if self.connections.admit((id, Arc::clone(message))) {
             self.read_produce(id, message, recorder);
         } else if let (Some(send), Node::Broker(broker)) = (message.body.send(), message.to) {
-            self.tell(
-                recorder,
+            recorder.report(
                 EventKind::ProduceQueued { broker, send },
                 Rule::OneRequestAtATime,
             );

@@ -3,7 +3,7 @@
 use super::event_log::Recorder;
 use super::simulation::Simulation;
 use crate::kafka::broker::Broker;
-use crate::kafka::cause::{Cause, Rule};
+use crate::kafka::cause::Rule;
 use crate::kafka::context::Context;
 use crate::kafka::error::KafkaError;
 use crate::kafka::event::{EventKind, LinkState, QueryAnswer};
@@ -108,11 +108,7 @@ impl Simulation {
     }
 
     fn link_changed(&self, from: Node, to: Node, state: LinkState, recorder: &mut Recorder) {
-        self.tell(
-            recorder,
-            EventKind::LinkChanged { from, to, state },
-            Rule::Script,
-        );
+        recorder.report(EventKind::LinkChanged { from, to, state }, Rule::Script);
     }
 
     fn cut(&mut self, a: Node, b: Node, recorder: &mut Recorder) {
@@ -305,7 +301,7 @@ impl Simulation {
         };
 
         let step = u32::try_from(index).unwrap_or(u32::MAX);
-        recorder.event(|| (EventKind::QueryAnswered { step, answer }, Cause::of(rule)));
+        recorder.report(EventKind::QueryAnswered { step, answer }, rule);
         StepOutcome::Done
     }
 }

@@ -153,13 +153,17 @@ impl Recorder {
     }
 
     /// Records an event.
-    pub fn event(&mut self, make: impl FnOnce() -> (EventKind, Cause)) -> EventId {
-        let (kind, cause) = make();
+    pub fn event(&mut self, kind: EventKind, cause: Cause) -> EventId {
         if matches!(kind, EventKind::PartitionChanged { .. }) {
             self.last_partition_change = self.now;
         }
         let idle = self.is_idle(&kind);
         self.push(kind, cause, idle)
+    }
+
+    /// Records an event whose cause is a rule without values.
+    pub fn report(&mut self, kind: EventKind, rule: Rule) -> EventId {
+        self.event(kind, Cause::of(rule))
     }
 
     fn push(&mut self, kind: EventKind, mut cause: Cause, idle: bool) -> EventId {

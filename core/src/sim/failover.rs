@@ -49,8 +49,7 @@ impl Simulation {
         if self.cluster.controller.running {
             return StepOutcome::Impossible("the controller is running");
         }
-        self.tell(
-            recorder,
+        recorder.report(
             EventKind::ControllerStarted { elected: false },
             Rule::Script,
         );
@@ -88,8 +87,7 @@ impl Simulation {
             .take_if(|failover| failover.is_reversible)
             .is_some()
         {
-            self.tell(
-                recorder,
+            recorder.report(
                 EventKind::ControllerStarted { elected: false },
                 Rule::Script,
             );
@@ -108,12 +106,12 @@ impl Simulation {
         let cause = Cause::of(Rule::Script)
             .by(failover.trigger)
             .number(Quantity::Waited, QUORUM_FETCH_TIMEOUT);
-        let elected = recorder.event(|| (EventKind::ControllerStarted { elected: true }, cause));
+        let elected = recorder.event(EventKind::ControllerStarted { elected: true }, cause);
         self.activate_controller(elected, recorder);
     }
 
     fn stop_controller(&mut self, recorder: &mut Recorder) -> EventId {
-        let event = self.tell(recorder, EventKind::ControllerStopped, Rule::Script);
+        let event = recorder.report(EventKind::ControllerStopped, Rule::Script);
         self.cluster.controller.stop();
         self.node_died(Node::Controller);
         event

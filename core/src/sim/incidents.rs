@@ -163,6 +163,6 @@ impl Simulation {
     }
 
     fn report(&self, broker: BrokerId, what: Incident, recorder: &mut Recorder) {
-        self.tell(recorder, EventKind::Incident { broker, what }, Rule::Script);
+        recorder.report(EventKind::Incident { broker, what }, Rule::Script);
     }
 }

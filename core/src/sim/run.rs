@@ -124,42 +124,6 @@ pub fn run_watched(
     watch: &mut dyn FnMut(&Simulation, &[Event]),
 ) -> Run {
     let most_events = most_events.min(EVENT_LIMIT);
-    record(scenario, most_events, watch)
-}
-
-/// Returns the state at the end of the millisecond in which the last step begins, or `None` if the
-/// run ends earlier.
-pub(crate) fn state_at_last_step(mut scenario: Scenario) -> Option<State> {
-    let last = scenario.steps.len().checked_sub(1)?;
-    if scenario.has_traffic() {
-        // Traffic without sends replaces the running one, whose rest need not be simulated.
-        scenario.steps.push(Step {
-            when: When::After(Millis(1)),
-            action: Traffic::new(Millis(1), Millis(0)).into(),
-        });
-    }
-
-    let run = run(&scenario);
-    Some(run.at(Instant::end_of(run.steps[last].began?)))
-}
-
-/// The number of events from one checkpoint to the next. A checkpoint copies every pending input,
-/// and every batch in the producer and the logs. Spacing checkpoints by that size keeps their total
-/// linear in the length of the run.
-fn checkpoint_spacing(simulation: &Simulation) -> u32 {
-    let batches = simulation.cluster.producer.calls.len();
-    let size = simulation.stalls.deferred.len().max(2 * batches);
-    CHECKPOINT_EVENTS
-        .max(simulation.agenda.len())
-        .max(u32::try_from(size).unwrap_or(u32::MAX))
-}
-
-/// Simulates a scenario to its end, saving checkpoints and the history of its [`Conditions`].
-fn record(
-    scenario: &Scenario,
-    most_events: u32,
-    watch: &mut dyn FnMut(&Simulation, &[Event]),
-) -> Run {
     let mut recorder = Recorder::default();
     let mut simulation = Simulation::new(scenario, &mut recorder);
     watch(&simulation, &recorder.events);
@@ -245,6 +209,33 @@ fn record(
         checkpoints,
         last: State { simulation },
     }
+}
+
+/// Returns the state at the end of the millisecond in which the last step begins, or `None` if the
+/// run ends earlier.
+pub(crate) fn state_at_last_step(mut scenario: Scenario) -> Option<State> {
+    let last = scenario.steps.len().checked_sub(1)?;
+    if scenario.has_traffic() {
+        // Traffic without sends replaces the running one, whose rest need not be simulated.
+        scenario.steps.push(Step {
+            when: When::After(Millis(1)),
+            action: Traffic::new(Millis(1), Millis(0)).into(),
+        });
+    }
+
+    let run = run(&scenario);
+    Some(run.at(Instant::end_of(run.steps[last].began?)))
+}
+
+/// The number of events from one checkpoint to the next. A checkpoint copies every pending input,
+/// and every batch in the producer and the logs. Spacing checkpoints by that size keeps their total
+/// linear in the length of the run.
+fn checkpoint_spacing(simulation: &Simulation) -> u32 {
+    let batches = simulation.cluster.producer.calls.len();
+    let size = simulation.stalls.deferred.len().max(2 * batches);
+    CHECKPOINT_EVENTS
+        .max(simulation.agenda.len())
+        .max(u32::try_from(size).unwrap_or(u32::MAX))
 }
 
 impl Run {

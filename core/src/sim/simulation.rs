@@ -82,7 +82,8 @@ impl Sink for Outputs<'_> {
     }
 
     fn event(&mut self, make: impl FnOnce() -> (EventKind, Cause)) -> Option<EventId> {
-        Some(self.recorder.event(make))
+        let (kind, cause) = make();
+        Some(self.recorder.event(kind, cause))
     }
 
     fn send(&mut self, message: Message) -> MessageId {
@@ -622,11 +623,6 @@ impl Simulation {
                 },
             );
         }
-    }
-
-    /// Records an event that originates outside the cluster, such as a script step.
-    pub fn tell(&self, recorder: &mut Recorder, kind: EventKind, rule: Rule) -> EventId {
-        recorder.event(|| (kind, Cause::of(rule)))
     }
 }
 

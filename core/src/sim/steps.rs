@@ -179,7 +179,7 @@ impl Simulation {
         let kind = EventKind::Step {
             step: u32::try_from(index).unwrap_or(u32::MAX),
         };
-        let event = self.tell(recorder, kind, Rule::Script);
+        let event = recorder.report(kind, Rule::Script);
         recorder.step_began(index, self.now, event);
 
         let outcome = self.perform(index, &step.action, event, recorder);
@@ -311,7 +311,7 @@ impl Simulation {
             to: Node::Broker(leader),
             state,
         };
-        self.tell(recorder, kind, Rule::Script);
+        recorder.report(kind, Rule::Script);
 
         if !held {
             self.pass_rounds(broker);

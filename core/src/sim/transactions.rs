@@ -10,7 +10,6 @@ use super::event_log::Recorder;
 use super::simulation::Simulation;
 use super::transaction_state::{EndCall, Phase, RejectedMarker, Transaction};
 use crate::kafka::cause::{Cause, Rule};
-use crate::kafka::context::Context;
 use crate::kafka::error::KafkaError;
 use crate::kafka::event::{EventKind, TransactionState};
 use crate::kafka::ids::{BrokerId, MessageId, Millis};
@@ -73,7 +72,7 @@ impl Simulation {
             transaction: self.progress.transactions,
             state: TransactionState::Began,
         };
-        self.tell(recorder, kind, Rule::Transaction);
+        recorder.report(kind, Rule::Transaction);
         StepOutcome::Done
     }
 
@@ -331,8 +330,7 @@ impl Simulation {
             _ => return self.decide(index, call.commit, Rule::Transaction, recorder),
         };
 
-        self.tell(
-            recorder,
+        recorder.report(
             EventKind::TransactionEndFailed {
                 transaction: number,
                 commit: call.commit,
@@ -353,7 +351,7 @@ impl Simulation {
                 TransactionState::Aborted
             },
         };
-        let event = self.tell(recorder, kind, rule);
+        let event = recorder.report(kind, rule);
 
         let transaction = &mut self.transactions.all[index];
         transaction.committed = commit;
