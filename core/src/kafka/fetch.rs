@@ -362,32 +362,20 @@ impl Broker {
             )
         });
 
+        let empty = self.empty_response(fetch, parked);
         let response = match read {
             Ok(read) => FetchResponse {
-                error: None,
-                fetch_offset: fetch.fetch_offset,
-                request_leader_epoch: fetch.current_leader_epoch,
                 high_watermark: read.hw,
                 last_stable_offset: read.lso,
                 log_start: read.log_start,
                 diverging: read.diverging,
                 aborted: self.aborted_in(fetch, end),
                 batches: read.batches,
-                preferred_read_replica: None,
-                parked,
+                ..empty
             },
             Err(error) => FetchResponse {
                 error: Some(error),
-                fetch_offset: fetch.fetch_offset,
-                request_leader_epoch: fetch.current_leader_epoch,
-                high_watermark: self.log.hw(),
-                last_stable_offset: self.log.lso(),
-                log_start: self.log.log_start(),
-                diverging: None,
-                batches: Vec::new(),
-                aborted: Vec::new(),
-                preferred_read_replica: None,
-                parked,
+                ..empty
             },
         };
         sink.reply(
@@ -396,6 +384,23 @@ impl Broker {
             request,
             Body::FetchResponse(response),
         );
+    }
+
+    /// A successful response to `fetch` with the log's current offsets and no records.
+    pub(super) fn empty_response(&self, fetch: &FetchRequest, parked: Millis) -> FetchResponse {
+        FetchResponse {
+            error: None,
+            fetch_offset: fetch.fetch_offset,
+            request_leader_epoch: fetch.current_leader_epoch,
+            high_watermark: self.log.hw(),
+            last_stable_offset: self.log.lso(),
+            log_start: self.log.log_start(),
+            diverging: None,
+            batches: Vec::new(),
+            aborted: Vec::new(),
+            preferred_read_replica: None,
+            parked,
+        }
     }
 
     fn serve_cause(&self, rule: Rule, fetch: &FetchRequest, hw: Offset, parked: Millis) -> Cause {

@@ -172,7 +172,7 @@ impl Broker {
 
     /// Stores the current HW in the checkpoint if a periodic write has fallen due. Call this before
     /// changing the HW.
-    fn checkpoint_before_hw(&mut self, context: &Context<'_>) {
+    pub(super) fn checkpoint_before_hw(&mut self, context: &Context<'_>) {
         let hw = self.log.hw();
         self.checkpoint
             .hw_changes(context.settings.hw_checkpoint_interval, context.now, hw);

@@ -103,10 +103,8 @@ impl Broker {
     }
 
     fn raise_hw<S: Sink>(&mut self, to: Offset, context: &Context<'_>, sink: &mut S) {
-        let from = self.log.hw();
         let lso = self.log.lso();
-        self.checkpoint
-            .hw_changes(context.settings.hw_checkpoint_interval, context.now, from);
+        self.checkpoint_before_hw(context);
         self.log.raise_hw(to);
         self.emit_lso_change(lso, sink);
     }
@@ -226,7 +224,7 @@ impl Broker {
 }
 
 /// Sends the response to a waiting produce request.
-fn answer_produce<S: Sink>(
+pub(super) fn answer_produce<S: Sink>(
     broker: super::ids::BrokerId,
     produce: &ParkedProduce,
     result: Result<Offset, KafkaError>,

@@ -168,6 +168,14 @@ impl Broker {
         self.registration_in_flight = Some(sent);
     }
 
+    fn schedule_registration<S: Sink>(&self, at: Millis, sink: &mut S) {
+        let timer = Timer::Register {
+            broker: self.id,
+            incarnation: self.incarnation,
+        };
+        sink.timer(at, timer);
+    }
+
     /// Handles a registration response, or a disconnection if `response` is `None`.
     pub fn registration_answered<S: Sink>(
         &mut self,
@@ -185,14 +193,7 @@ impl Broker {
                 self.epoch = Some(epoch);
                 self.process = Process::Running;
                 self.clean_shutdown = None;
-                let incarnation = self.incarnation;
-                sink.timer(
-                    context.now.plus(context.settings.heartbeat_interval),
-                    Timer::Heartbeat {
-                        broker: self.id,
-                        incarnation,
-                    },
-                );
+                self.schedule_heartbeat(context, sink);
 
                 // Apply any metadata that arrived before this response.
                 let image = std::mem::take(&mut self.metadata);
@@ -203,13 +204,7 @@ impl Broker {
             }
             _ => {
                 let wait = self.registration_backoff(response, context);
-                sink.timer(
-                    context.now.plus(wait.max(Millis(1))),
-                    Timer::Register {
-                        broker: self.id,
-                        incarnation: self.incarnation,
-                    },
-                );
+                self.schedule_registration(context.now.plus(wait.max(Millis(1))), sink);
             }
         }
     }
@@ -280,13 +275,15 @@ impl Broker {
             return;
         }
         self.send_heartbeat(sink);
-        sink.timer(
-            context.now.plus(context.settings.heartbeat_interval),
-            Timer::Heartbeat {
-                broker: self.id,
-                incarnation,
-            },
-        );
+        self.schedule_heartbeat(context, sink);
+    }
+
+    fn schedule_heartbeat<S: Sink>(&self, context: &Context<'_>, sink: &mut S) {
+        let timer = Timer::Heartbeat {
+            broker: self.id,
+            incarnation: self.incarnation,
+        };
+        sink.timer(context.now.plus(context.settings.heartbeat_interval), timer);
     }
 
     /// Handles a heartbeat response, or a disconnection if `response` is `None`.
@@ -317,13 +314,7 @@ impl Broker {
             // The controller has a different broker epoch, so register again.
             self.process = Process::Registering;
             self.registration_attempts = 0;
-            sink.timer(
-                context.now.plus(REGISTRATION_BACKOFF),
-                Timer::Register {
-                    broker: self.id,
-                    incarnation: self.incarnation,
-                },
-            );
+            self.schedule_registration(context.now.plus(REGISTRATION_BACKOFF), sink);
         }
     }
 

@@ -7,6 +7,7 @@ use super::context::Context;
 use super::delayed_produce::PartitionStatus;
 use super::error::KafkaError;
 use super::event::EventKind;
+use super::high_watermark::answer_produce;
 use super::ids::{MessageId, Offset};
 use super::leader::ParkedProduce;
 use super::log::Appended;
@@ -191,6 +192,16 @@ impl Broker {
         required: Offset,
         sink: &mut S,
     ) {
+        let waiting = ParkedProduce {
+            request,
+            send: produce.send,
+            attempt: produce.attempt,
+            base,
+            required,
+            until: context.now.plus(produce.timeout),
+            status: PartitionStatus::after_append(None),
+        };
+
         match produce.acks {
             Acks::None => {
                 let cause = || Cause::of(Rule::AcksNone).number(Quantity::Acks, produce.acks);
@@ -208,9 +219,9 @@ impl Broker {
                         .number(Quantity::Acks, produce.acks)
                         .number(Quantity::Leo(self.id), self.log.leo())
                 };
-                self.answer(request, produce, Ok(base), cause, sink);
+                answer_produce(self.id, &waiting, Ok(base), false, cause, sink);
             }
-            Acks::All => self.park_produce(context, request, produce, base, required, sink),
+            Acks::All => self.park_produce(context, waiting, sink),
         }
     }
 
@@ -218,13 +229,15 @@ impl Broker {
     fn park_produce<S: Sink>(
         &mut self,
         context: &Context<'_>,
-        request: MessageId,
-        produce: &ProduceRequest,
-        base: Offset,
-        required: Offset,
+        produce: ParkedProduce,
         sink: &mut S,
     ) {
-        let until = context.now.plus(produce.timeout);
+        let ParkedProduce {
+            request,
+            required,
+            until,
+            ..
+        } = produce;
         let id = self.id;
         let hw = self.log.hw();
         let min = self.effective_min_isr(context);
@@ -258,40 +271,8 @@ impl Broker {
             );
         }
 
-        let parked = ParkedProduce {
-            request,
-            send: produce.send,
-            attempt: produce.attempt,
-            base,
-            required,
-            until,
-            status: PartitionStatus::after_append(None),
-        };
-        leader.parked.push(parked);
+        leader.parked.push(produce);
         self.complete_parked_produce(context, sink);
-    }
-
-    fn answer<S: Sink>(
-        &self,
-        request: MessageId,
-        produce: &ProduceRequest,
-        result: Result<Offset, KafkaError>,
-        cause: impl FnOnce() -> Cause,
-        sink: &mut S,
-    ) {
-        let kind = EventKind::ProduceCompleted {
-            broker: self.id,
-            send: produce.send,
-            result,
-            timed_out: false,
-        };
-        sink.event(|| (kind, cause()));
-        let body = Body::ProduceResponse(ProduceResponse {
-            send: produce.send,
-            attempt: produce.attempt,
-            result,
-        });
-        sink.reply(Node::Broker(self.id), Node::Producer, request, body);
     }
 
     /// Rejects a batch without appending it. With `acks=0` the broker closes the connection instead

@@ -98,17 +98,8 @@ impl Broker {
         sink: &mut S,
     ) {
         let response = FetchResponse {
-            error: None,
-            fetch_offset: fetch.fetch_offset,
-            request_leader_epoch: fetch.current_leader_epoch,
-            high_watermark: self.log.hw(),
-            last_stable_offset: self.log.lso(),
-            log_start: self.log.log_start(),
-            diverging: None,
-            batches: Vec::new(),
-            aborted: Vec::new(),
             preferred_read_replica: Some(replica),
-            parked: Millis(0),
+            ..self.empty_response(fetch, Millis(0))
         };
         let answer = Body::FetchResponse(response);
         sink.reply(Node::Broker(self.id), from, request, answer);
