@@ -8,17 +8,22 @@ use crate::kafka::settings::{ProducerMetadata, Settings};
 
 use super::convert::{form_of, form_of_replica, form_of_start};
 use super::error::{Counted, Expected, shorten};
-use super::form::{Form, MAX_RANGES, OFFSET_MAX, PairList, Value, valid_name};
+use super::form::{Form, Kind, MAX_RANGES, OFFSET_MAX, PairList, Value, valid_name};
 use super::names::MAX_REPLICAS;
 use super::time;
 use super::traffic::Traffic;
 use super::value::{Action, ElectionKind, Produce, Scenario, Start, StartReplica, When};
-use super::verbs::{self, BROKER_LINE, MAX_RECORDS, START, Verb};
+use super::verbs::{self, BROKER_LINE, MAX_RECORDS, RECORDS, START, Verb};
 
 /// The maximum number of steps in a script.
 pub const MAX_STEPS: usize = 5_000;
 /// The longest title, in characters.
 pub const MAX_TITLE: usize = 500;
+
+pub(super) const STEP_LIMIT: Expected = Expected::AtMost {
+    what: Counted::Steps,
+    max: MAX_STEPS as u64,
+};
 
 /// The part of a scenario that an error refers to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -67,12 +72,8 @@ pub fn check(scenario: &Scenario) -> Vec<Fault> {
         checker.check_start(start);
     }
     if scenario.steps.len() > MAX_STEPS {
-        let expected = Expected::AtMost {
-            what: Counted::Steps,
-            max: MAX_STEPS as u64,
-        };
         let found = scenario.steps.len().to_string();
-        checker.report(Place::Step(MAX_STEPS, "when"), &found, expected);
+        checker.report(Place::Step(MAX_STEPS, "when"), &found, STEP_LIMIT);
         return checker.faults;
     }
 
@@ -234,11 +235,7 @@ impl Checker<'_> {
                 When::Settled => Millis(0),
             };
             if time > time::LONGEST {
-                let expected = Expected::Time {
-                    min: Millis(0),
-                    max: time::LONGEST,
-                };
-                self.report(place, &time::print(time), expected);
+                self.report(place, &time::print(time), Kind::Time(0).expected());
             }
 
             match step.when {
@@ -342,10 +339,7 @@ impl Checker<'_> {
 
             let place = Place::Step(index, "for");
             if traffic.duration() < traffic.interval() {
-                let expected = Expected::Time {
-                    min: traffic.interval(),
-                    max: time::LONGEST,
-                };
+                let expected = Kind::Time(traffic.interval().0).expected();
                 self.report(place, &time::print(traffic.duration()), expected);
             }
 
@@ -381,10 +375,7 @@ impl Checker<'_> {
         // Check the record count here, because a retry has no count argument for `check_form` to
         // range-check.
         if !(1..=MAX_RECORDS).contains(&call.records) {
-            let expected = Expected::Number {
-                min: 1,
-                max: MAX_RECORDS,
-            };
+            let expected = RECORDS.expected();
             let place = Place::Step(index, "records");
             self.report(place, &call.records.to_string(), expected);
         }

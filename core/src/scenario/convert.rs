@@ -19,7 +19,7 @@ fn acks_word(acks: Acks) -> Value {
     })
 }
 
-fn acks(word: &str) -> Option<Acks> {
+pub(super) fn acks(word: &str) -> Option<Acks> {
     match word {
         "all" => Some(Acks::All),
         "1" => Some(Acks::Leader),

@@ -14,11 +14,11 @@
 //! `at` or `after` gives its time, in ms or as text such as `"5.53s"`. A step with neither runs
 //! once the cluster is idle.
 
-use super::check::{MAX_STEPS, Place, check};
+use super::check::{MAX_STEPS, Place, STEP_LIMIT, check};
 use super::convert::{action_of, form_of, form_of_replica, form_of_start, replica_of, start_of};
-use super::error::{Counted, Expected, ScriptError};
+use super::error::{Expected, ScriptError};
 use super::form::{Form, Kind, Value};
-use super::json_item::{Item, JsonError, Read, Segment, as_text, document, repeated_keys};
+use super::json_item::{Item, JsonError, Read, Segment, as_text, document, key, repeated_keys};
 use super::parser::{MAX_BYTES, MAX_ERRORS, with_records};
 use super::usage::Usage;
 use super::value::{Scenario, Start, Step, When};
@@ -65,10 +65,6 @@ pub(super) fn read(text: &str) -> Result<Script, Vec<ScriptError>> {
     })
 }
 
-fn key(name: &str) -> Segment {
-    Segment::Key(name.to_owned())
-}
-
 /// The JSON path of the value that a validation error refers to. If the document omits that value,
 /// the error is later reported at the enclosing object.
 fn path_of(place: Place) -> Vec<Segment> {
@@ -106,13 +102,9 @@ fn scenario(root: &Item<'_>, errors: &mut Vec<JsonError>) -> Read<(Scenario, Opt
         scenario.start = Some(read_start(&start, &scenario.settings)?);
     }
 
-    let steps = root.field("steps").map(|steps| steps.list()).transpose()?;
-    for step in steps.unwrap_or_default() {
+    for step in root.optional_list("steps")? {
         if scenario.steps.len() >= MAX_STEPS {
-            return Err(step.error(Expected::AtMost {
-                what: Counted::Steps,
-                max: MAX_STEPS as u64,
-            }));
+            return Err(step.error(STEP_LIMIT));
         }
         let step = read_step(&step, &scenario.steps)?;
         scenario.steps.push(step);
@@ -198,8 +190,7 @@ fn arguments(verb: &'static Verb, item: &Item<'_>, others: &[&'static str]) -> R
 
 fn read_start(item: &Item<'_>, settings: &Settings) -> Read<Start> {
     let mut start = start_of(&arguments(&START, item, &["brokers"])?);
-    let brokers = item.field("brokers").map(|list| list.list()).transpose()?;
-    for broker in brokers.unwrap_or_default() {
+    for broker in item.optional_list("brokers")? {
         let replica = replica_of(&arguments(&BROKER_LINE, &broker, &[])?);
         start.replicas.push(replica);
     }

@@ -7,6 +7,7 @@ use serde_json::Value as Json;
 use super::error::{Expected, ScriptError, shorten};
 use super::form::{Kind, Value};
 use super::lexer::Mark;
+use super::lists::INT_MAX;
 use super::parser::{MAX_ERRORS, position_after, too_long};
 use super::usage::Usage;
 
@@ -15,6 +16,11 @@ use super::usage::Usage;
 pub(crate) enum Segment {
     Key(String),
     Index(usize),
+}
+
+/// The path segment for an object's key.
+pub(crate) fn key(name: &str) -> Segment {
+    Segment::Key(name.to_owned())
 }
 
 /// An error at a path in a JSON document.
@@ -186,6 +192,11 @@ impl<'a> Item<'a> {
         Ok(list.iter().enumerate().map(member).collect())
     }
 
+    /// The members of the array under `key`, or none if the key is absent.
+    pub(crate) fn optional_list(&self, key: &str) -> Read<Vec<Item<'a>>> {
+        self.field(key).map_or(Ok(Vec::new()), |list| list.list())
+    }
+
     /// Reads a string.
     pub(crate) fn text(&self) -> Read<&'a str> {
         let text = self.value.as_str();
@@ -202,6 +213,11 @@ impl<'a> Item<'a> {
     pub(crate) fn number(&self, max: u64) -> Read<u64> {
         let number = self.value.as_u64().filter(|n| *n <= max);
         number.ok_or_else(|| self.error(Expected::Number { min: 0, max }))
+    }
+
+    /// Reads a number that fits Java's `int`, such as a broker id or an epoch.
+    pub(crate) fn int(&self) -> Read<u32> {
+        Ok(self.number(INT_MAX)? as u32)
     }
 
     /// Reads an argument of type `kind`, given either as native JSON or as a string in script

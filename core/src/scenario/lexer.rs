@@ -3,7 +3,7 @@
 
 use std::borrow::Cow;
 
-use super::error::{Expected, ScriptError, shorten};
+use super::error::{Expected, ScriptError, SettingError, shorten};
 
 /// A span of source text within one line.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -17,6 +17,13 @@ pub(crate) struct Mark {
 }
 
 impl Mark {
+    /// The start of the text, for an error that has no position of its own.
+    pub(crate) const START: Mark = Mark {
+        line: 1,
+        column: 1,
+        length: 0,
+    };
+
     /// Narrows this span from a comma-separated `list` to one `item`, so that an error points at
     /// just the `x` in `1,x,3`. Returns the span unchanged if the list lacks the item, or if the
     /// span's length is not the list's.
@@ -51,6 +58,14 @@ impl Mark {
             expected,
             instead: None,
             usage: None,
+        }
+    }
+
+    /// Places a setting's error at this mark.
+    pub(crate) fn setting_error(self, error: SettingError) -> ScriptError {
+        ScriptError {
+            instead: error.instead,
+            ..self.error(&error.found, error.expected)
         }
     }
 }
@@ -95,12 +110,7 @@ pub(crate) fn words(line: &str, number: u32) -> Result<(Vec<Token<'_>>, Mark), S
             return Ok((tokens, end));
         }
 
-        let here = Mark {
-            line: number,
-            column,
-            length: 0,
-        };
-        let (token, after) = word(trimmed, here)?;
+        let (token, after) = word(trimmed, Mark { column, ..end })?;
         column += token.mark.length;
         end.column = column;
         rest = after;

@@ -7,7 +7,7 @@
 use std::sync::Arc;
 
 use super::arguments::{arguments, option_words};
-use super::check::{MAX_STEPS, Place, check, newest_epoch, valid_title};
+use super::check::{MAX_STEPS, Place, STEP_LIMIT, check, newest_epoch, valid_title};
 use super::convert::{replica_of, start_of};
 use super::error::{Counted, Expected, ScriptError};
 use super::expand::{Expander, consecutive_steps};
@@ -46,17 +46,12 @@ pub(crate) fn position_after(text: &str) -> Mark {
 
 /// The error for input that exceeds the size limit.
 pub(crate) fn too_long(bytes: usize, max: usize) -> ScriptError {
-    let start = Mark {
-        line: 1,
-        column: 1,
-        length: 0,
-    };
     let max = u64::try_from(max).unwrap_or(u64::MAX);
     let expected = Expected::AtMost {
         what: Counted::Bytes,
         max,
     };
-    start.error(&format!("{bytes} bytes"), expected)
+    Mark::START.error(&format!("{bytes} bytes"), expected)
 }
 
 pub(super) fn parse_script(text: &str) -> Result<Script, Vec<ScriptError>> {
@@ -392,7 +387,7 @@ impl Parser {
     fn check_step_limit(&mut self, steps: usize, token: &Token<'_>) -> LineResult<()> {
         self.hit_step_limit = steps > MAX_STEPS - self.scenario.steps.len();
         if self.hit_step_limit {
-            return Err(token.mark.error(token.text, shorthand::STEP_LIMIT));
+            return Err(token.mark.error(token.text, STEP_LIMIT));
         }
         Ok(())
     }
@@ -470,10 +465,7 @@ impl Parser {
                 Expected::SettingName | Expected::Once => pair.name_mark,
                 _ => pair.value_mark.narrow_to_item(&pair.value, &error.found),
             };
-            self.errors.push(ScriptError {
-                instead: error.instead,
-                ..mark.error(&error.found, error.expected)
-            });
+            self.errors.push(mark.setting_error(error));
         }
 
         self.has_invalid_setting = !self.errors.is_empty();
@@ -536,11 +528,7 @@ impl Parser {
         };
         let find = |place| self.marks.iter().find(|(p, _)| *p == place);
         let found = find(place).or_else(|| find(line));
-        found.map(|(_, mark)| *mark).unwrap_or(Mark {
-            line: 1,
-            column: 1,
-            length: 0,
-        })
+        found.map_or(Mark::START, |(_, mark)| *mark)
     }
 }
 

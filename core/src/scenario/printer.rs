@@ -17,11 +17,7 @@ fn print_form(out: &mut String, verb: &Verb, form: &Form) {
             Some((Kind::Flag, _)) => out.push_str(name),
             Some((_, Syntax::Required | Syntax::Optional)) => out.push_str(&value.print()),
             Some((_, Syntax::Keyword)) => out.extend([*name, " ", &value.print()]),
-            _ => {
-                out.push_str(name);
-                out.push('=');
-                out.push_str(&value.print());
-            }
+            _ => out.extend([*name, "=", &value.print()]),
         }
     }
 }
@@ -69,17 +65,11 @@ pub(super) fn print_with_settings(scenario: &Scenario, settings: &[(&str, String
 pub(super) fn print_header(scenario: &Scenario, settings: &[(&str, String)]) -> String {
     let mut out = String::new();
     if !scenario.title.is_empty() {
-        out.push_str("title ");
-        out.push_str(&scenario.title);
-        out.push('\n');
+        out.extend(["title ", &scenario.title, "\n"]);
     }
 
     for (name, value) in settings {
-        out.push_str("set ");
-        out.push_str(name);
-        out.push('=');
-        out.push_str(value);
-        out.push('\n');
+        out.extend(["set ", name, "=", value, "\n"]);
     }
     out
 }

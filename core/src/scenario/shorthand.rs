@@ -1,7 +1,7 @@
 //! Shorthand for several steps: `repeat N`, a list of brokers or zones, and `restart`.
 
 use super::check::MAX_STEPS;
-use super::error::{Counted, Expected, ScriptError, SettingError};
+use super::error::{Expected, ScriptError, SettingError};
 use super::form::Kind;
 use super::lexer::{Mark, Token};
 use super::lists::{read_broker, read_brokers, read_number};
@@ -10,11 +10,6 @@ use super::placement::{Placement, ZONE_PREFIX};
 use super::value::{Action, Scenario};
 use super::verbs::Verb;
 use crate::kafka::ids::BrokerId;
-
-pub(super) const STEP_LIMIT: Expected = Expected::AtMost {
-    what: Counted::Steps,
-    max: MAX_STEPS as u64,
-};
 
 /// Reads the count after `repeat`. It saturates, so that any huge count is reported as exceeding
 /// the step limit.
@@ -94,13 +89,8 @@ pub(super) fn expand_zones_in_lists<'a>(
 }
 
 fn error_at_list_item(list: &Token<'_>, error: SettingError) -> ScriptError {
-    ScriptError {
-        instead: error.instead,
-        ..list
-            .value_mark
-            .narrow_to_item(&list.value, &error.found)
-            .error(&error.found, error.expected)
-    }
+    let mark = list.value_mark.narrow_to_item(&list.value, &error.found);
+    mark.setting_error(error)
 }
 
 /// Whether broker `id` is down after the scenario's initial state and the steps parsed so far.

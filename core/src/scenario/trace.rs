@@ -254,15 +254,11 @@ fn is_running_and_empty(replica: &StartReplica) -> bool {
 
 /// Groups a log's records into pairs of leader epoch and record count.
 fn ranges_of_entries(entries: &[LogEntry]) -> Vec<(LeaderEpoch, u64)> {
-    let mut ranges: Vec<(LeaderEpoch, u64)> = Vec::new();
-    for entry in entries {
-        let epoch = entry.epoch.unwrap_or_default();
-        match ranges.last_mut() {
-            Some((last, count)) if *last == epoch => *count += 1,
-            _ => ranges.push((epoch, 1)),
-        }
-    }
-    ranges
+    let epoch = |entry: &LogEntry| entry.epoch.unwrap_or_default();
+    entries
+        .chunk_by(|a, b| epoch(a) == epoch(b))
+        .map(|run| (epoch(&run[0]), run.len() as u64))
+        .collect()
 }
 
 /// The start offset of each range of a log that begins at offset 0.

@@ -21,7 +21,7 @@ const REGISTRATION: Kind = Kind::Word(&["clean", "unclean"]);
 const OFFSET: Kind = Kind::Number(0, OFFSET_MAX);
 const EPOCH: Kind = Kind::Number(0, INT_MAX);
 const ROUNDS: Kind = Kind::Number(1, MAX_ROUNDS);
-const RECORDS: Kind = Kind::Number(1, MAX_RECORDS);
+pub(super) const RECORDS: Kind = Kind::Number(1, MAX_RECORDS);
 
 const fn required(name: &'static str, kind: Kind) -> Param {
     Param {

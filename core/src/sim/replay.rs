@@ -14,6 +14,7 @@ mod settled;
 mod step_result;
 
 pub use compare::compare_state;
+pub(crate) use notation::named_values;
 pub use observation::observe;
 pub use report::{ComparedValue, Omission, Report, StepComparison, StepReport};
 pub use settled::short_pause;

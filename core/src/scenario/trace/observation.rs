@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::kafka::error::KafkaError;
 use crate::kafka::ids::{BrokerId, BrokerSet, LeaderEpoch, Offset, PartitionEpoch};
 use crate::kafka::partition::Recovery;
+use crate::sim::replay::named_values;
 
 use super::TraceStep;
 
@@ -122,37 +123,10 @@ impl Observation {
 
     /// Lists the names of the values that are present, such as `leader`, `hw/2` and `acks/p1`.
     pub fn names(&self) -> Vec<String> {
-        let mut names: Vec<String> = [
-            ("leader", self.leader.is_some()),
-            ("leader_epoch", self.leader_epoch.is_some()),
-            ("partition_epoch", self.partition_epoch.is_some()),
-            ("isr", self.isr.is_some()),
-            ("elr", self.elr.is_some()),
-            ("last_known_elr", self.last_known_elr.is_some()),
-            ("recovery", self.recovery.is_some()),
-            ("fenced", self.fenced.is_some()),
-            ("consumed", self.consumed.is_some()),
-            ("running", self.running.is_some()),
-            ("consumer_end", self.consumer_end.is_some()),
-            ("read_committed_end", self.read_committed_end.is_some()),
-        ]
-        .into_iter()
-        .filter(|(_, given)| *given)
-        .map(|(name, _)| name.to_owned())
-        .collect();
-
-        let mut each = |name: &str, keys: Vec<String>| {
-            names.extend(keys.into_iter().map(|key| format!("{name}/{key}")));
-        };
-        each("leo", self.leo.keys().map(BrokerId::to_string).collect());
-        each("hw", self.hw.keys().map(BrokerId::to_string).collect());
-        each(
-            "epochs",
-            self.epochs.keys().map(BrokerId::to_string).collect(),
-        );
-        each("logs", self.logs.keys().map(BrokerId::to_string).collect());
-        each("acks", self.acks.keys().cloned().collect());
-        names
+        named_values(self)
+            .into_iter()
+            .map(|(name, _)| name)
+            .collect()
     }
 }
 

@@ -6,7 +6,7 @@ use crate::kafka::settings::{Acks, FetchMode, ProducerMetadata, Settings};
 use super::super::check::{Fault, Place, check};
 use super::super::error::ScriptError;
 use super::super::form::Kind;
-use super::super::json_item::{Item, JsonError, Read, Segment, as_text, document};
+use super::super::json_item::{Item, JsonError, Read, Segment, as_text, document, key};
 use super::super::names::{self, INT_MAX};
 use super::super::parser::MAX_ERRORS;
 use super::super::value::{Action, Produce};
@@ -51,7 +51,6 @@ pub fn read(text: &str) -> Result<Trace, Vec<ScriptError>> {
 
 /// Maps a position in the converted scenario back to a path in the file.
 fn path_of(trace: &Trace, place: Place) -> Vec<Segment> {
-    let key = |name: &str| Segment::Key(name.to_owned());
     match place {
         Place::Title => vec![key("title")],
         Place::Start(_) | Place::Replica(..) => vec![key("start")],
@@ -81,15 +80,11 @@ fn read_trace(root: &Item<'_>) -> Read<Trace> {
         "steps",
         "hw_not_recorded",
     ])?;
-    let list = |name: &str| -> Read<Vec<Item<'_>>> {
-        let items = root.field(name).map(|item| item.list()).transpose()?;
-        Ok(items.unwrap_or_default())
-    };
 
     let kafka = root.required_field("kafka")?;
     let start = observation(&root.required_field("start")?)?;
     let mut settings = read_settings(root, &kafka, &start)?;
-    let history = list("partition_history")?;
+    let history = root.optional_list("partition_history")?;
     let steps = root.required_field("steps")?.list()?;
     let mut steps = steps.iter().map(read_step).collect::<Read<Vec<_>>>()?;
     acks_as_setting(&mut settings, &mut steps);
@@ -110,7 +105,8 @@ fn read_trace(root: &Item<'_>) -> Read<Trace> {
         partition_history: history.iter().map(partition_record).collect::<Read<_>>()?,
         steps,
         schedule: Vec::new(),
-        hw_not_recorded: list("hw_not_recorded")?
+        hw_not_recorded: root
+            .optional_list("hw_not_recorded")?
             .iter()
             .map(broker)
             .collect::<Read<_>>()?,

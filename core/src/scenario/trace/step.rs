@@ -2,6 +2,7 @@
 
 use crate::kafka::ids::{BrokerId, LeaderEpoch, Millis, Offset};
 use crate::kafka::settings::{Acks, Isolation};
+use crate::scenario::convert;
 
 use super::super::error::Expected;
 use super::super::form::{Kind, OFFSET_MAX, Value};
@@ -77,13 +78,10 @@ pub(super) fn read_step(item: &Item<'_>) -> Read<TraceStep> {
         })?;
     item.allow_only(&[EVERY_STEP, shape.keys].concat())?;
 
-    let mut varies: Vec<String> = match item.field("varies") {
-        Some(list) => {
-            let text = |item: &Item<'_>| item.text().map(str::to_owned);
-            list.list()?.iter().map(text).collect::<Read<_>>()?
-        }
-        None => Vec::new(),
-    };
+    let mut varies = Vec::new();
+    for name in item.optional_list("varies")? {
+        varies.push(name.text()?.to_owned());
+    }
     if let Some(observed) = item.field("observed") {
         varies.extend(not_recorded(&observed)?);
     }
@@ -102,10 +100,7 @@ pub(super) fn read_step(item: &Item<'_>) -> Read<TraceStep> {
         },
         varies,
         result: item.field("result").map(|r| result(&r, word)).transpose()?,
-        rounds_possible: match item.field("times_possible") {
-            Some(rounds) => Some(saturating_u32(rounds.number(MAX_ROUNDS)?)),
-            None => None,
-        },
+        rounds_possible: maybe_rounds(item, "times_possible")?,
     })
 }
 
@@ -140,8 +135,17 @@ fn isolation(item: &Item<'_>) -> Read<Isolation> {
     }
 }
 
+fn maybe_int(item: &Item<'_>, name: &str) -> Read<Option<u32>> {
+    item.field(name).map(|item| item.int()).transpose()
+}
+
 fn maybe_broker(item: &Item<'_>, name: &str) -> Read<Option<BrokerId>> {
-    item.field(name).map(|item| broker(&item)).transpose()
+    Ok(maybe_int(item, name)?.map(BrokerId))
+}
+
+fn maybe_rounds(item: &Item<'_>, name: &str) -> Read<Option<u32>> {
+    let rounds = item.field(name).map(|item| item.number(MAX_ROUNDS));
+    Ok(rounds.transpose()?.map(saturating_u32))
 }
 
 fn actions(item: &Item<'_>, word: &str) -> Read<Vec<Action>> {
@@ -163,10 +167,7 @@ fn action(item: &Item<'_>, word: &str) -> Read<Action> {
         }),
         "follower_fetch" => Action::Fetch {
             broker: broker()?,
-            rounds: match item.field("times") {
-                Some(times) => saturating_u32(times.number(MAX_ROUNDS)?),
-                None => 1,
-            },
+            rounds: maybe_rounds(item, "times")?.unwrap_or(1),
             lose_response: !flag(item, "deliver_response", true)?,
         },
         "pause_fetch" => Action::PauseFetch(broker()?),
@@ -202,19 +203,14 @@ fn action(item: &Item<'_>, word: &str) -> Read<Action> {
         "consume" => Action::Consume {
             offset: offset(&item.required_field("offset")?)?,
             from: maybe_broker(item, "from_broker")?,
-            leader_epoch: match item.field("leader_epoch") {
-                Some(epoch) => Some(LeaderEpoch(saturating_u32(epoch.number(INT_MAX)?))),
-                None => None,
-            },
+            leader_epoch: maybe_int(item, "leader_epoch")?.map(LeaderEpoch),
             isolation: isolation(item)?,
         },
         "list_offset_latest" => Action::ListOffset {
             isolation: isolation(item)?,
         },
         "end_offset_for_epoch" => Action::EpochEnd {
-            epoch: LeaderEpoch(saturating_u32(
-                item.required_field("epoch")?.number(INT_MAX)?,
-            )),
+            epoch: LeaderEpoch(item.required_field("epoch")?.int()?),
             broker: maybe_broker(item, "broker")?,
         },
         "txn_begin" => Action::TransactionBegin,
@@ -242,11 +238,7 @@ fn produce(item: &Item<'_>) -> Read<Produce> {
         item.map(|item| item.text().map(str::to_owned)).transpose()
     };
     let acks = match item.field("acks") {
-        Some(acks) => match acks.value(Kind::Acks)? {
-            Value::Word("1") => Some(Acks::Leader),
-            Value::Word("0") => Some(Acks::None),
-            _ => Some(Acks::All),
-        },
+        Some(acks) => convert::acks(&acks.value(Kind::Acks)?.print()),
         None => None,
     };
 
@@ -257,10 +249,7 @@ fn produce(item: &Item<'_>) -> Read<Produce> {
         timeout: item.field("timeout_ms").map(|ms| millis(&ms)).transpose()?,
         id: name("id")?,
         producer: name("producer")?,
-        sequence: match item.field("seq") {
-            Some(sequence) => Some(saturating_u32(sequence.number(INT_MAX)?)),
-            None => None,
-        },
+        sequence: maybe_int(item, "seq")?,
         retry_of: name("retry_of")?,
         lose_request: flag(item, "drop_request", false)?,
         lose_response: flag(item, "drop_response", false)?,

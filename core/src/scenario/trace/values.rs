@@ -14,8 +14,7 @@ use crate::scenario::lists::{read_broker, read_number};
 use crate::scenario::names::INT_MAX;
 
 pub(super) fn broker(item: &Item<'_>) -> Read<BrokerId> {
-    let id = item.number(INT_MAX)?;
-    Ok(BrokerId(u32::try_from(id).unwrap_or_default()))
+    item.int().map(BrokerId)
 }
 
 /// Reads a leader's broker id. Returns `None` for -1, which means no leader.
@@ -41,10 +40,6 @@ fn brokers(item: &Item<'_>) -> Read<Vec<BrokerId>> {
 
 pub(super) fn broker_set(item: &Item<'_>) -> Read<BrokerSet> {
     Ok(brokers(item)?.into_iter().collect())
-}
-
-fn epoch_number(item: &Item<'_>) -> Read<u32> {
-    Ok(u32::try_from(item.number(INT_MAX)?).unwrap_or_default())
 }
 
 pub(super) fn offset(item: &Item<'_>) -> Read<Offset> {
@@ -84,8 +79,8 @@ pub(super) fn partition_record(item: &Item<'_>) -> Read<PartitionRecord> {
     Ok(PartitionRecord {
         kind: item.required_field("record")?.text()?.to_owned(),
         leader: leader(&item.required_field("leader")?)?,
-        leader_epoch: LeaderEpoch(epoch_number(&item.required_field("leader_epoch")?)?),
-        partition_epoch: PartitionEpoch(epoch_number(&item.required_field("partition_epoch")?)?),
+        leader_epoch: LeaderEpoch(item.required_field("leader_epoch")?.int()?),
+        partition_epoch: PartitionEpoch(item.required_field("partition_epoch")?.int()?),
         isr: broker_set(&item.required_field("isr")?)?,
         elr: broker_set(&item.required_field("elr")?)?,
         last_known_elr: brokers(&item.required_field("last_known_elr")?)?,
@@ -117,8 +112,8 @@ pub(super) fn observation(item: &Item<'_>) -> Read<Observation> {
 
     Ok(Observation {
         leader: optional(item, "leader", leader)?,
-        leader_epoch: optional(item, "leader_epoch", epoch_number)?.map(LeaderEpoch),
-        partition_epoch: optional(item, "partition_epoch", epoch_number)?.map(PartitionEpoch),
+        leader_epoch: optional(item, "leader_epoch", |it| it.int())?.map(LeaderEpoch),
+        partition_epoch: optional(item, "partition_epoch", |it| it.int())?.map(PartitionEpoch),
         isr: optional(item, "isr", broker_set)?,
         elr: optional(item, "elr", broker_set)?,
         last_known_elr: optional(item, "last_known_elr", brokers)?,
@@ -175,7 +170,7 @@ fn by_broker<T>(
 
 fn epochs(item: &Item<'_>) -> Read<Vec<(LeaderEpoch, Offset)>> {
     let entry = |item: &Item<'_>| match item.list()?.as_slice() {
-        [epoch, start] => Ok((LeaderEpoch(epoch_number(epoch)?), offset(start)?)),
+        [epoch, start] => Ok((LeaderEpoch(epoch.int()?), offset(start)?)),
         _ => Err(item.error(Expected::Json("a pair of epoch and start offset"))),
     };
     item.list()?.iter().map(entry).collect()

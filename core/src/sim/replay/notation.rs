@@ -28,13 +28,7 @@ plain!(
 
 impl Notation for BrokerSet {
     fn notation(&self) -> String {
-        format!(
-            "[{}]",
-            self.iter()
-                .map(|b| b.notation())
-                .collect::<Vec<_>>()
-                .join(", ")
-        )
+        self.iter().collect::<Vec<_>>().notation()
     }
 }
 
@@ -152,8 +146,8 @@ impl Notation for StepResult {
     }
 }
 
-/// Lists a state's values as `(name, text)` pairs, using the names from [`Observation::names`].
-pub(super) fn named_values(state: &Observation) -> Vec<(String, String)> {
+/// Lists a state's values as `(name, text)` pairs, such as `("hw/2", "5")`.
+pub(crate) fn named_values(state: &Observation) -> Vec<(String, String)> {
     let mut values = Vec::new();
     macro_rules! add {
         (single: $($single:ident),*; keyed: $($keyed:ident),*) => {
