@@ -247,3 +247,8 @@ impl Journal {
         }
     }
 }
+
+/// Formats an id, an epoch or an offset as Kafka logs it, with -1 for none.
+fn or_minus_one(value: Option<impl ToString>) -> String {
+    value.map_or_else(|| "-1".to_owned(), |value| value.to_string())
+}

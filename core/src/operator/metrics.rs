@@ -51,7 +51,10 @@ pub fn metrics(
     let context = simulation.context();
     let counts = Counts::of(events, messages);
 
-    let mut list = MetricList::default();
+    let mut list = MetricList {
+        origin: Origin::Controller,
+        metrics: Vec::new(),
+    };
     let kraft = cluster.settings.rules.controller == ControllerKind::KRaft;
     if cluster.controller.running && kraft {
         add_controller_metrics(cluster, &counts, &mut list);
@@ -105,15 +108,6 @@ pub fn moved(before: &[Metric], after: &[Metric]) -> Vec<Moved> {
 struct MetricList {
     origin: Origin,
     metrics: Vec<Metric>,
-}
-
-impl Default for MetricList {
-    fn default() -> MetricList {
-        MetricList {
-            origin: Origin::Controller,
-            metrics: Vec::new(),
-        }
-    }
 }
 
 impl MetricList {
@@ -185,10 +179,10 @@ fn add_broker_gauges(broker: &Broker, context: &Context<'_>, topic: &Topic, list
     let leader = broker.leader();
     let isr = broker.committed_isr().len() as u64;
     let replicas = leader.map_or(0, |leader| leader.replicas.len() as u64);
-    let leads = leader.is_some();
-    let under_replicated = u64::from(leads && broker.is_under_replicated());
-    let under_min_isr = u64::from(leads && broker.is_under_min_isr(context));
-    let at_min_isr = u64::from(leads && broker.is_at_min_isr(context));
+
+    let under_replicated = u64::from(broker.is_under_replicated());
+    let under_min_isr = u64::from(broker.is_under_min_isr(context));
+    let at_min_isr = u64::from(broker.is_at_min_isr(context));
 
     let has_role = leader.is_some() || broker.follower().is_some();
     let manager = [

@@ -26,7 +26,7 @@ pub fn sections(view: &View, topic: &Topic) -> Vec<Section> {
         origin: None,
         name: format!("kafka-topics.sh --describe --topic {}", topic.name),
         text: match &view.described {
-            Described::Lines(lines) => join_lines(lines.iter().map(String::as_str)),
+            Described::Lines(lines) => join_lines(lines),
             Described::NoBroker | Described::NoAnswer => String::new(),
         },
     }];
@@ -63,10 +63,7 @@ fn of_origin(view: &View, origin: Origin, sections: &mut Vec<Section>) {
             .map(Line::to_string)
             .collect();
         if !lines.is_empty() {
-            add(
-                name.to_owned(),
-                join_lines(lines.iter().map(String::as_str)),
-            );
+            add(name.to_owned(), join_lines(&lines));
         }
     }
 
@@ -79,10 +76,7 @@ fn of_origin(view: &View, origin: Origin, sections: &mut Vec<Section>) {
     let moved = view.moved.iter().filter(|moved| moved.origin == origin);
     let lines: Vec<String> = moved.map(metric).collect();
     if !lines.is_empty() {
-        add(
-            "metrics".to_owned(),
-            join_lines(lines.iter().map(String::as_str)),
-        );
+        add("metrics".to_owned(), join_lines(&lines));
     }
 }
 
@@ -98,6 +92,6 @@ fn metric(moved: &Moved) -> String {
     )
 }
 
-fn join_lines<'a>(lines: impl Iterator<Item = &'a str>) -> String {
-    lines.map(|line| format!("{line}\n")).collect()
+fn join_lines(lines: &[String]) -> String {
+    lines.iter().map(|line| format!("{line}\n")).collect()
 }

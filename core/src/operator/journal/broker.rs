@@ -5,10 +5,12 @@
 //! each broker as it was before the event.
 
 use super::Journal;
+use super::or_minus_one;
 use crate::kafka::cause::{Cause, Quantity, Rule, Value};
 use crate::kafka::error::KafkaError;
 use crate::kafka::event::{Event, EventKind, IsrChange};
 use crate::kafka::ids::{BrokerId, BrokerSet, LeaderEpoch, Offset, PartitionEpoch};
+use crate::kafka::partition::Recovery;
 use crate::kafka::rules::{Truncation, Version};
 use crate::operator::clock::epoch_millis;
 use crate::operator::line::{Level, Origin};
@@ -89,8 +91,8 @@ impl Journal {
 
         let (previous_leader, previous_epoch) = self.previous_leader(broker);
         let was_leader = self.brokers.get(&broker).is_some_and(|state| state.leads);
-        let recovering =
-            self.partition.leader_epoch == *epoch && self.partition.recovery.name() == "RECOVERING";
+        let recovering = self.partition.leader_epoch == *epoch
+            && self.partition.recovery == Recovery::Recovering;
         let partition = self.topic.partition();
         let version = self.version();
         if recovering && self.kraft() {
@@ -150,7 +152,7 @@ impl Journal {
         let (leo, hw) = (state.log.leo(), state.log.hw());
         let no_epochs = state.log.epochs().latest().is_none();
 
-        let id = leader.map_or_else(|| "-1".to_owned(), |leader| leader.to_string());
+        let id = or_minus_one(leader);
         let message = match version {
             _ if version < Version::V2_6 => None,
             _ if version < Version::V3_3 => Some(format!(
@@ -204,14 +206,13 @@ impl Journal {
         let own = state.log.epochs().end_offset_for(epoch, state.log.leo());
         let completed = epoch.is_none() || own.epoch.is_none() || own.epoch == epoch;
 
-        let number = |number: Option<String>| number.unwrap_or_else(|| "-1".to_owned());
         let message = format!(
             "{} Truncating partition {} with TruncationState(offset={cut}, completed={completed}) due to leader epoch and \
              offset EpochEndOffset(errorCode=0, partition=0, leaderEpoch={}, endOffset={})",
             fetcher(broker, leader.unwrap_or_default()),
             self.topic.partition(),
-            number(epoch.map(|epoch| epoch.to_string())),
-            number(end.map(|end| end.to_string())),
+            or_minus_one(epoch),
+            or_minus_one(end),
         );
         self.write(Origin::Broker(broker), Level::Info, FETCHER, message);
     }
@@ -279,10 +280,8 @@ impl Journal {
         cause: &Cause,
     ) {
         let version = self.version();
-        let committed = match cause.value(Quantity::CommittedIsr(leader)) {
-            Some(Value::Brokers(set)) => set.clone(),
-            _ => isr.union(members),
-        };
+        let committed = cause.brokers(Quantity::CommittedIsr(leader));
+        let committed = committed.cloned().unwrap_or_else(|| isr.union(members));
         let partition = self.topic.partition();
         let prefix = format!("[Partition {partition} broker={leader}]");
 
@@ -359,10 +358,8 @@ impl Journal {
     /// Writes the exception that `Partition.appendRecordsToLeader` throws and
     /// `ReplicaManager.appendToLocalLog` logs.
     fn not_enough_replicas(&mut self, broker: BrokerId, cause: &Cause) {
-        let isr = match cause.value(Quantity::CommittedIsr(broker)) {
-            Some(Value::Brokers(set)) => set.clone(),
-            _ => self.partition.isr.clone(),
-        };
+        let isr = cause.brokers(Quantity::CommittedIsr(broker));
+        let isr = isr.unwrap_or(&self.partition.isr).clone();
         let partition = self.topic.partition();
         let message = format!(
             "[ReplicaManager broker={broker}] Error processing append operation on partition {partition}"
@@ -399,7 +396,7 @@ impl Journal {
         match self.brokers.get(&broker).and_then(|state| state.role) {
             None => ("None".to_owned(), "-1".to_owned()),
             Some((leader, epoch)) => {
-                let leader = leader.map_or_else(|| "-1".to_owned(), |leader| leader.to_string());
+                let leader = or_minus_one(leader);
                 (format!("Some({leader})"), epoch.to_string())
             }
         }
@@ -435,16 +432,12 @@ fn out_of_sync_entry(
     cause: &Cause,
     version: Version,
 ) -> String {
-    let leo = match cause.value(Quantity::FollowerLeo { leader, follower }) {
-        Some(Value::Offset(Some(leo))) => leo.to_string(),
-        _ => "-1".to_owned(),
-    };
+    let leo = cause.offset(Quantity::FollowerLeo { leader, follower });
+    let leo = or_minus_one(leo);
     if version < Version::V3_6 {
         return format!("(brokerId: {follower}, endOffset: {leo})");
     }
-    let caught_up = match cause.value(Quantity::LastCaughtUp { leader, follower }) {
-        Some(Value::Millis(Some(at))) => epoch_millis(*at),
-        _ => 0,
-    };
+    let caught_up = cause.millis(Quantity::LastCaughtUp { leader, follower });
+    let caught_up = caught_up.map_or(0, epoch_millis);
     format!("(brokerId: {follower}, endOffset: {leo}, lastCaughtUpTimeMs: {caught_up})")
 }

@@ -1,10 +1,11 @@
 //! The KRaft controller's log lines (`ReplicationControlManager`, `ClusterControlManager`,
 //! `BrokerHeartbeatManager`). ZooKeeper controller lines are not generated.
 
+use super::or_minus_one;
 use super::{Journal, Registration};
 use crate::kafka::event::{ChangeReason, Event, EventKind};
 use crate::kafka::ids::{BrokerId, BrokerSet};
-use crate::kafka::partition::PartitionState;
+use crate::kafka::partition::{PartitionState, Recovery};
 use crate::kafka::rules::Version;
 use crate::operator::describe::joined;
 use crate::operator::line::{Level, Line, Origin};
@@ -181,7 +182,7 @@ impl Journal {
             _ => {}
         }
 
-        if before.recovery != after.recovery && after.recovery.name() == "RECOVERING" {
+        if before.recovery != after.recovery && after.recovery == Recovery::Recovering {
             let message = self.unclean_election_message(before, after);
             self.log_replayed(REPLICATION, message);
         }
@@ -219,7 +220,7 @@ impl Journal {
             self.topic.partition(),
             self.topic.id,
             java_list(&partition.isr.to_string()),
-            leader(partition.leader),
+            or_minus_one(partition.leader),
             partition.recovery.name(),
             partition.leader_epoch,
             partition.partition_epoch
@@ -233,7 +234,11 @@ impl Journal {
         let list = |list: &[BrokerId]| java_list(&joined(list));
         let pairs = [
             ("isr", set(&before.isr), set(&after.isr)),
-            ("leader", leader(before.leader), leader(after.leader)),
+            (
+                "leader",
+                or_minus_one(before.leader),
+                or_minus_one(after.leader),
+            ),
             (
                 "leaderRecoveryState",
                 before.recovery.name().to_owned(),
@@ -337,8 +342,4 @@ const STARTUP_CHANGES: [Change; 2] = [CORDONED, UNFENCED];
 /// Turns `1,2,3` into `[1, 2, 3]`, as Java prints a list.
 fn java_list(ids: &str) -> String {
     format!("[{}]", ids.replace(',', ", "))
-}
-
-fn leader(leader: Option<BrokerId>) -> String {
-    leader.map_or_else(|| "-1".to_owned(), |leader| leader.to_string())
 }

@@ -6,6 +6,7 @@ use crate::kafka::ids::{BrokerId, MessageId};
 use crate::kafka::map::Map;
 use crate::kafka::message::{Body, Node};
 use crate::kafka::metrics::IsrMetrics;
+use crate::kafka::partition::Recovery;
 use crate::sim::MessageRecord;
 
 /// The counters behind the JMX metrics, accumulated over a run.
@@ -62,7 +63,7 @@ impl Counts {
                 election,
                 ..
             } => {
-                let recovering = after.recovery.name() == "RECOVERING";
+                let recovering = after.recovery == Recovery::Recovering;
                 self.unclean += u64::from(recovering && before.leader_epoch != after.leader_epoch);
                 self.from_elr += u64::from(*election == Election::FromElr);
             }
