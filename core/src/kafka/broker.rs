@@ -232,7 +232,7 @@ impl Broker {
                 self.log.hw(),
             )
         } else {
-            self.checkpoint_on_disk()
+            self.checkpoint.written()
         }
     }
 

@@ -55,13 +55,6 @@ impl Cause {
         self
     }
 
-    /// Sets the event that triggered this one. By default, the trigger is the message or timer
-    /// being handled.
-    pub fn by(mut self, trigger: EventId) -> Cause {
-        self.trigger = Some(trigger);
-        self
-    }
-
     /// Like [`Cause::by`], but keeps the current trigger if `trigger` is `None`.
     pub fn after(mut self, trigger: Option<EventId>) -> Cause {
         self.trigger = trigger.or(self.trigger);

@@ -363,7 +363,7 @@ impl Controller {
     }
 
     /// Whether automatic elections may be unclean.
-    fn unclean_enabled(&self, rules: &Rules) -> bool {
+    pub(crate) fn unclean_enabled(&self, rules: &Rules) -> bool {
         self.config.unclean_leader_election && rules.reads_unclean_config()
     }
 

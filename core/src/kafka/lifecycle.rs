@@ -66,11 +66,6 @@ impl Broker {
         });
     }
 
-    /// The HW in a stopped broker's checkpoint file. It can exceed the LEO until the log is loaded.
-    pub fn checkpoint_on_disk(&self) -> Offset {
-        self.checkpoint.written()
-    }
-
     /// Starts the process, loads the log and registers with the controller.
     /// `clean` overrides whether the registration reports a clean shutdown.
     pub fn start<S: Sink>(&mut self, context: &Context<'_>, clean: Option<bool>, sink: &mut S) {
@@ -78,7 +73,7 @@ impl Broker {
             return;
         }
 
-        let checkpointed = self.checkpoint_on_disk();
+        let checkpointed = self.checkpoint.written();
         let forgotten = self.log.load_from_disk(checkpointed);
         self.process = Process::Registering;
         self.incarnation = self.incarnation.saturating_add(1);
@@ -353,7 +348,7 @@ impl Broker {
         let epoch = self.epoch;
         self.crash(context, keep, sink);
 
-        let checkpointed = self.checkpoint_on_disk();
+        let checkpointed = self.checkpoint.written();
         let forgotten_epochs = self.log.load_from_disk(checkpointed);
         self.checkpoint = HwCheckpoint::of(self.log.hw());
         self.process = process;

@@ -90,10 +90,7 @@ impl<K: Ord, V> Map<K, V> {
     /// Inserts a value and returns the previous one.
     pub fn insert(&mut self, key: K, value: V) -> Option<V> {
         match self.search(&key) {
-            Ok(index) => self
-                .0
-                .get_mut(index)
-                .map(|(_, own)| std::mem::replace(own, value)),
+            Ok(index) => Some(std::mem::replace(&mut self.0[index].1, value)),
             Err(index) => {
                 self.0.insert(index, (key, value));
                 None
@@ -211,33 +208,18 @@ impl<T: Ord> Set<T> {
         }
     }
 
-    /// The members, ascending.
-    pub fn iter(&self) -> std::slice::Iter<'_, T> {
-        self.0.iter()
-    }
-
-    /// The least member.
-    pub fn first(&self) -> Option<&T> {
-        self.0.first()
-    }
-
-    /// The number of members.
-    pub fn len(&self) -> usize {
-        self.0.len()
-    }
-
-    /// Whether the set is empty.
-    pub fn is_empty(&self) -> bool {
-        self.0.is_empty()
-    }
-
     /// Removes and returns the smallest member.
     pub fn pop_first(&mut self) -> Option<T> {
-        if self.0.is_empty() {
-            None
-        } else {
-            Some(self.0.remove(0))
-        }
+        (!self.0.is_empty()).then(|| self.0.remove(0))
+    }
+}
+
+/// The members, ascending.
+impl<T> std::ops::Deref for Set<T> {
+    type Target = [T];
+
+    fn deref(&self) -> &[T] {
+        &self.0
     }
 }
 

@@ -67,7 +67,7 @@ pub fn chain(run: &Run, verdict: &Verdict) -> Vec<EventId> {
 /// from the chain's first event only as far as the last time that the ISR grew to include every
 /// replica.
 fn add_disruptions(run: &Run, chain: &mut Set<EventId>) {
-    let (Some(&first), Some(&last)) = (chain.first(), chain.iter().next_back()) else {
+    let (Some(&first), Some(&last)) = (chain.first(), chain.last()) else {
         return;
     };
     let (first, last) = (first.0 as usize, last.0 as usize);

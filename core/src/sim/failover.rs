@@ -104,7 +104,7 @@ impl Simulation {
 
         recorder.begin(self.now, None);
         let cause = Cause::of(Rule::Script)
-            .by(failover.trigger)
+            .after(Some(failover.trigger))
             .number(Quantity::Waited, QUORUM_FETCH_TIMEOUT);
         let elected = recorder.event(EventKind::ControllerStarted { elected: true }, cause);
         self.activate_controller(elected, recorder);

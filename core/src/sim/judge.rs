@@ -7,19 +7,20 @@ use super::verdict::{AppendFact, RecordVerdict, Since, Unavailable, Verdict};
 use crate::kafka::broker::Broker;
 use crate::kafka::cause::Rule;
 use crate::kafka::cluster::Cluster;
-use crate::kafka::context::Context;
 use crate::kafka::event::{Event, EventKind, Incident, Outcome, Stop};
 use crate::kafka::ids::{BrokerId, BrokerSet, Offset, ProducerId, SendId};
 use crate::kafka::map::{Map, Set};
 use crate::kafka::message::Node;
 use crate::kafka::record::{Batch, Payload};
 use crate::kafka::settings::{Acks, Isolation};
-use crate::kafka::topic::TopicConfig;
 use std::collections::BTreeSet;
 
 /// Determines each record's outcome, and whether the partition is available at the end.
 pub fn verdict(run: &Run) -> Verdict {
-    let mut judge = Judge::new(run);
+    let mut judge = Judge {
+        reads_committed: run.scenario.settings.isolation == Isolation::ReadCommitted,
+        ..Judge::default()
+    };
     for event in &run.events {
         judge.apply(event);
     }
@@ -34,8 +35,10 @@ struct SentBatch {
 }
 
 /// Accumulates each record's outcome while reading a run's events in order.
-struct Judge<'a> {
-    run: &'a Run,
+#[derive(Default)]
+struct Judge {
+    /// Whether consumers read with `read_committed`.
+    reads_committed: bool,
     records: Vec<RecordVerdict>,
     sends: Map<SendId, SentBatch>,
     /// The batches that each broker appended during the run and has not truncated.
@@ -55,28 +58,17 @@ struct Judge<'a> {
     consumed: Set<u64>,
 }
 
-impl<'a> Judge<'a> {
-    fn new(run: &'a Run) -> Judge<'a> {
-        Judge {
-            run,
-            records: Vec::new(),
-            sends: Map::new(),
-            logs: Map::new(),
-            leader: None,
-            ambiguous: Set::new(),
-            in_flight: Set::new(),
-            missing_since: Map::new(),
-            served: Map::new(),
-            consumed: Set::new(),
-        }
-    }
-
+impl Judge {
     fn record(&mut self, number: u64) -> Option<&mut RecordVerdict> {
         let index = self
             .records
             .binary_search_by_key(&number, |r| r.record)
             .ok()?;
         self.records.get_mut(index)
+    }
+
+    fn log(&self, broker: BrokerId) -> &[Batch] {
+        self.logs.get(&broker).map_or(&[], Vec::as_slice)
     }
 
     fn records_of_send(&mut self, send: SendId) -> impl Iterator<Item = &mut RecordVerdict> {
@@ -152,10 +144,7 @@ impl<'a> Judge<'a> {
                 broker,
                 what: Incident::LogStartMoved(start),
             } if event.cause.rule == Rule::Retention => self.deleted(*broker, *start, since),
-            EventKind::BecameLeader { broker, .. } => {
-                self.leader = Some(*broker);
-                self.leader_changed(since);
-            }
+            EventKind::BecameLeader { broker, .. } => self.leader_changed(*broker, since),
             _ => {}
         }
     }
@@ -279,13 +268,9 @@ impl<'a> Judge<'a> {
 
     /// After a leader change, marks the appended records that the new leader lacks as missing, and
     /// unmarks the rest.
-    fn leader_changed(&mut self, since: Since) {
-        let log = self.leader.and_then(|id| self.logs.get(&id));
-        let copies = count_copies(
-            &self.records,
-            log.map(Vec::as_slice).unwrap_or_default(),
-            Offset(0),
-        );
+    fn leader_changed(&mut self, leader: BrokerId, since: Since) {
+        self.leader = Some(leader);
+        let copies = count_copies(&self.records, self.log(leader), Offset(0));
 
         for (record, copies) in self
             .records
@@ -304,11 +289,7 @@ impl<'a> Judge<'a> {
     /// The numbers (m1 is 1) of the records at offsets `from..to` in a broker's log. Transaction
     /// markers and records that were in the log before the run are skipped.
     fn records_between(&self, broker: BrokerId, from: Offset, to: Offset) -> Vec<u64> {
-        let batches = self
-            .logs
-            .get(&broker)
-            .map(Vec::as_slice)
-            .unwrap_or_default();
+        let batches = self.log(broker);
         let first = batches.partition_point(|batch| batch.end() <= from);
 
         let mut numbers = Vec::new();
@@ -324,7 +305,7 @@ impl<'a> Judge<'a> {
     }
 
     fn hw_advanced(&mut self, broker: BrokerId, from: Offset, to: Offset, since: Since) {
-        let visible = self.run.scenario.settings.isolation == Isolation::ReadUncommitted;
+        let visible = !self.reads_committed;
         for number in self.records_between(broker, from, to) {
             if let Some(record) = self.record(number) {
                 record.committed = record.committed.or(Some(since));
@@ -336,7 +317,7 @@ impl<'a> Judge<'a> {
     }
 
     fn lso_advanced(&mut self, broker: BrokerId, from: Offset, to: Offset, since: Since) {
-        if self.run.scenario.settings.isolation == Isolation::ReadUncommitted {
+        if !self.reads_committed {
             return;
         }
         let aborted = self.aborted_records_from(broker, from);
@@ -354,11 +335,7 @@ impl<'a> Judge<'a> {
     /// record is aborted if its producer's next marker in that log is an abort marker, even one
     /// from a later transaction.
     fn aborted_records_from(&self, broker: BrokerId, from: Offset) -> BTreeSet<u64> {
-        let log = self
-            .logs
-            .get(&broker)
-            .map(Vec::as_slice)
-            .unwrap_or_default();
+        let log = self.log(broker);
 
         // Read backwards, so that `commits` holds each producer's next marker.
         let mut commits = Map::new();
@@ -426,8 +403,7 @@ impl<'a> Judge<'a> {
     }
 
     /// Decides from the final `logs` which records are duplicated, skipped, lost or unknown.
-    fn mark_outcomes(&mut self, logs: &[&Broker]) {
-        let run = self.run;
+    fn mark_outcomes(&mut self, run: &Run, logs: &[&Broker]) {
         let consumer_position = run.last().cluster().consumer.position;
         let end = run.events.last().map(|e| Since {
             at: e.at,
@@ -471,7 +447,7 @@ impl<'a> Judge<'a> {
 
     fn finish(mut self, run: &Run) -> Verdict {
         let logs = final_logs(run.last().cluster());
-        self.mark_outcomes(&logs);
+        self.mark_outcomes(run, &logs);
         if let Some(longest) = logs.iter().max_by_key(|b| b.leo()) {
             self.mark_reordered(longest.log.batches());
         }
@@ -534,11 +510,7 @@ fn count_copies(records: &[RecordVerdict], log: &[Batch], start: Offset) -> Vec<
 /// The replicas that may still be elected when there is no leader.
 fn electable(cluster: &Cluster) -> BrokerSet {
     let partition = &cluster.controller.partition;
-    let TopicConfig {
-        unclean_leader_election,
-        ..
-    } = cluster.controller.config;
-    if unclean_leader_election && cluster.settings.rules.reads_unclean_config() {
+    if cluster.controller.unclean_enabled(&cluster.settings.rules) {
         return partition.replicas.iter().copied().collect();
     }
 
