@@ -11,7 +11,7 @@ use super::controller::Controller;
 use super::ids::{BrokerId, MessageId, Millis, Offset};
 use super::message::{Body, Message, Node};
 use super::producer::Producer;
-use super::settings::{IsrMode, Settings};
+use super::settings::Settings;
 use super::sink::{Sink, Timer};
 
 /// An input to [`Cluster::step`].
@@ -198,50 +198,18 @@ impl Cluster {
                     b.fetch_expires(request, context, sink)
                 });
             }
-            Timer::IsrTick {
-                broker,
-                incarnation,
-            } => self.with_broker(now, broker, |b, context| {
-                if b.incarnation == incarnation && b.is_up() {
-                    if context.settings.isr_mode == IsrMode::Auto {
-                        b.maybe_shrink_isr(context, sink);
-                    }
-                    sink.timer(now.plus(context.settings.lag_check_period()), timer);
-                }
-            }),
             Timer::FollowerFetch { broker, generation } => {
                 self.with_broker(now, broker, |b, context| {
                     b.follower_fetch_due(context, generation, sink)
                 });
             }
-            Timer::Heartbeat {
+            Timer::Process {
                 broker,
                 incarnation,
-            } => {
-                self.with_broker(now, broker, |b, context| {
-                    b.heartbeat_due(context, incarnation, sink)
-                });
-            }
-            Timer::Register {
-                broker,
-                incarnation,
-            } => self.with_broker(now, broker, |b, _| {
+                task,
+            } => self.with_broker(now, broker, |b, context| {
                 if b.incarnation == incarnation {
-                    b.register(sink);
-                }
-            }),
-            Timer::RegistrationTimeout {
-                broker,
-                incarnation,
-            } => self.with_broker(now, broker, |b, _| {
-                b.registration_timed_out(incarnation, sink)
-            }),
-            Timer::AlterPartition {
-                broker,
-                incarnation,
-            } => self.with_broker(now, broker, |b, _| {
-                if b.incarnation == incarnation {
-                    b.retry_alter_partition(sink);
+                    b.run_task(context, task, sink);
                 }
             }),
             Timer::SessionCheck | Timer::UncleanElection | Timer::LeaderRebalance => {

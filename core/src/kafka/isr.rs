@@ -10,7 +10,7 @@ use super::ids::{BrokerId, BrokerSet, MessageId, Millis};
 use super::leader::PendingIsr;
 use super::message::{AlterPartitionRequest, AlterPartitionResponse, Body, Node};
 use super::rules::ControllerKind;
-use super::sink::{Sink, Timer};
+use super::sink::{Sink, Task};
 
 /// The delay before resending an AlterPartition request that failed as a whole
 /// (`DefaultAlterPartitionManager`).
@@ -277,13 +277,8 @@ impl Broker {
                 // The request counts as in flight until the retry.
                 self.alter_partition_in_flight = Some(request);
                 pending.request = None;
-                sink.timer(
-                    context.now.plus(ALTER_PARTITION_RETRY),
-                    Timer::AlterPartition {
-                        broker: self.id,
-                        incarnation: self.incarnation,
-                    },
-                );
+                let retry_at = context.now.plus(ALTER_PARTITION_RETRY);
+                self.schedule(retry_at, Task::AlterPartition, sink);
             }
         }
     }

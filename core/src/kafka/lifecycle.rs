@@ -12,7 +12,8 @@ use super::message::{
     RegistrationResponse,
 };
 use super::rules::ControllerKind;
-use super::sink::{Sink, Timer};
+use super::settings::IsrMode;
+use super::sink::{Sink, Task, Timer};
 
 /// The initial back-off after a failed registration. It doubles up to the session timeout
 /// (`BrokerLifecycleManager`).
@@ -99,33 +100,51 @@ impl Broker {
             )
         });
 
-        sink.timer(
-            context.now.plus(context.settings.lag_check_period()),
-            Timer::IsrTick {
-                broker: self.id,
-                incarnation: self.incarnation,
-            },
-        );
+        let first_tick = context.now.plus(context.settings.lag_check_period());
+        self.schedule(first_tick, Task::IsrTick, sink);
         if context.rules().controller == ControllerKind::KRaft {
-            sink.timer(
-                context.now.plus(REGISTRATION_TIMEOUT),
-                Timer::RegistrationTimeout {
-                    broker: self.id,
-                    incarnation: self.incarnation,
-                },
-            );
+            let deadline = context.now.plus(REGISTRATION_TIMEOUT);
+            self.schedule(deadline, Task::RegistrationTimeout, sink);
         }
         self.register(sink);
     }
 
+    /// Schedules a task for the current process.
+    pub(crate) fn schedule<S: Sink>(&self, at: Millis, task: Task, sink: &mut S) {
+        let timer = Timer::Process {
+            broker: self.id,
+            incarnation: self.incarnation,
+            task,
+        };
+        sink.timer(at, timer);
+    }
+
+    /// Runs a task that is due. A periodic task schedules itself again, until the process ends.
+    pub(super) fn run_task<S: Sink>(&mut self, context: &Context<'_>, task: Task, sink: &mut S) {
+        let Context { settings, now } = *context;
+        match task {
+            Task::IsrTick | Task::Heartbeat if !self.is_up() => {}
+            Task::IsrTick => {
+                if settings.isr_mode == IsrMode::Auto {
+                    self.maybe_shrink_isr(context, sink);
+                }
+                self.schedule(now.plus(settings.lag_check_period()), task, sink);
+            }
+            Task::Heartbeat => {
+                self.send_heartbeat(sink);
+                self.schedule(now.plus(settings.heartbeat_interval), task, sink);
+            }
+            Task::Register => self.register(sink),
+            Task::RegistrationTimeout => self.registration_timed_out(sink),
+            Task::AlterPartition => self.retry_alter_partition(sink),
+        }
+    }
+
     /// Shuts down if the broker has not registered yet
     /// (`BrokerLifecycleManager.RegistrationTimeoutEvent`).
-    pub(super) fn registration_timed_out<S: Sink>(&mut self, incarnation: u32, sink: &mut S) {
+    fn registration_timed_out<S: Sink>(&mut self, sink: &mut S) {
         // The timeout covers only the first registration, and an `announced` broker is past that.
-        if self.incarnation == incarnation
-            && self.process == Process::Registering
-            && !self.announced
-        {
+        if self.process == Process::Registering && !self.announced {
             self.fail_startup(Rule::RegistrationTimeout, sink);
         }
     }
@@ -163,14 +182,6 @@ impl Broker {
         self.registration_in_flight = Some(sent);
     }
 
-    fn schedule_registration<S: Sink>(&self, at: Millis, sink: &mut S) {
-        let timer = Timer::Register {
-            broker: self.id,
-            incarnation: self.incarnation,
-        };
-        sink.timer(at, timer);
-    }
-
     /// Handles a registration response, or a disconnection if `response` is `None`.
     pub fn registration_answered<S: Sink>(
         &mut self,
@@ -188,7 +199,8 @@ impl Broker {
                 self.epoch = Some(epoch);
                 self.process = Process::Running;
                 self.clean_shutdown = None;
-                self.schedule_heartbeat(context, sink);
+                let at = context.now.plus(context.settings.heartbeat_interval);
+                self.schedule(at, Task::Heartbeat, sink);
 
                 // Apply any metadata that arrived before this response.
                 let image = std::mem::take(&mut self.metadata);
@@ -199,7 +211,7 @@ impl Broker {
             }
             _ => {
                 let wait = self.registration_backoff(response, context);
-                self.schedule_registration(context.now.plus(wait.max(Millis(1))), sink);
+                self.schedule(context.now.plus(wait.max(Millis(1))), Task::Register, sink);
             }
         }
     }
@@ -259,28 +271,6 @@ impl Broker {
         self.heartbeat_in_flight = Some(sent);
     }
 
-    /// Sends the periodic heartbeat and schedules the next.
-    pub fn heartbeat_due<S: Sink>(
-        &mut self,
-        context: &Context<'_>,
-        incarnation: u32,
-        sink: &mut S,
-    ) {
-        if incarnation != self.incarnation || !self.is_up() {
-            return;
-        }
-        self.send_heartbeat(sink);
-        self.schedule_heartbeat(context, sink);
-    }
-
-    fn schedule_heartbeat<S: Sink>(&self, context: &Context<'_>, sink: &mut S) {
-        let timer = Timer::Heartbeat {
-            broker: self.id,
-            incarnation: self.incarnation,
-        };
-        sink.timer(context.now.plus(context.settings.heartbeat_interval), timer);
-    }
-
     /// Handles a heartbeat response, or a disconnection if `response` is `None`.
     pub fn heartbeat_answered<S: Sink>(
         &mut self,
@@ -309,7 +299,7 @@ impl Broker {
             // The controller has a different broker epoch, so register again.
             self.process = Process::Registering;
             self.registration_attempts = 0;
-            self.schedule_registration(context.now.plus(REGISTRATION_BACKOFF), sink);
+            self.schedule(context.now.plus(REGISTRATION_BACKOFF), Task::Register, sink);
         }
     }
 

@@ -24,13 +24,15 @@ pub enum Timer {
         /// The id of the waiting request.
         request: MessageId,
     },
-    /// A broker runs its periodic check for lagging followers (`isr-expiration`).
-    IsrTick {
+    /// A task of a broker's process is due.
+    Process {
         /// The broker.
         broker: BrokerId,
         /// The broker's restart count when the timer was set. A later restart invalidates the
         /// timer.
         incarnation: u32,
+        /// The task to run.
+        task: Task,
     },
     /// A follower sends its next request.
     FollowerFetch {
@@ -39,38 +41,6 @@ pub enum Timer {
         /// The fetcher's restart count when the timer was set. A later restart invalidates the
         /// timer.
         generation: u32,
-    },
-    /// A broker sends a heartbeat.
-    Heartbeat {
-        /// The broker.
-        broker: BrokerId,
-        /// The broker's restart count when the timer was set. A later restart invalidates the
-        /// timer.
-        incarnation: u32,
-    },
-    /// A broker retries its registration.
-    Register {
-        /// The broker.
-        broker: BrokerId,
-        /// The broker's restart count when the timer was set. A later restart invalidates the
-        /// timer.
-        incarnation: u32,
-    },
-    /// A starting broker stops trying to register.
-    RegistrationTimeout {
-        /// The broker.
-        broker: BrokerId,
-        /// The broker's restart count when the timer was set. A later restart invalidates the
-        /// timer.
-        incarnation: u32,
-    },
-    /// A broker retries its AlterPartition request.
-    AlterPartition {
-        /// The broker.
-        broker: BrokerId,
-        /// The broker's restart count when the timer was set. A later restart invalidates the
-        /// timer.
-        incarnation: u32,
     },
     /// The controller checks for expired broker sessions.
     SessionCheck,
@@ -107,6 +77,21 @@ pub enum Timer {
         /// has changed.
         generation: u32,
     },
+}
+
+/// A task that a broker's process schedules for itself.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Task {
+    /// Runs the periodic check for lagging followers (`isr-expiration`).
+    IsrTick,
+    /// Sends a heartbeat.
+    Heartbeat,
+    /// Retries the registration.
+    Register,
+    /// Stops trying to register.
+    RegistrationTimeout,
+    /// Retries the AlterPartition request.
+    AlterPartition,
 }
 
 /// Receives the messages, timers and events that the state machines produce.

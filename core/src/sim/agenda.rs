@@ -5,7 +5,7 @@ use crate::kafka::ids::{BrokerId, BrokerSet, EventId, MessageId, Millis};
 use crate::kafka::map::Map;
 use crate::kafka::message::{Body, Message, Node};
 use crate::kafka::settings::Acks;
-use crate::kafka::sink::Timer;
+use crate::kafka::sink::{Task, Timer};
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 use std::sync::Arc;
@@ -229,12 +229,8 @@ fn timer_owner(timer: Timer) -> Node {
     match timer {
         Timer::ProduceExpires { broker, .. }
         | Timer::FetchExpires { broker, .. }
-        | Timer::IsrTick { broker, .. }
         | Timer::FollowerFetch { broker, .. }
-        | Timer::Heartbeat { broker, .. }
-        | Timer::Register { broker, .. }
-        | Timer::RegistrationTimeout { broker, .. }
-        | Timer::AlterPartition { broker, .. } => Node::Broker(broker),
+        | Timer::Process { broker, .. } => Node::Broker(broker),
         Timer::SessionCheck | Timer::UncleanElection | Timer::LeaderRebalance => Node::Controller,
         Timer::ProducerRetry { .. }
         | Timer::ProducerRequestTimeout { .. }
@@ -249,9 +245,10 @@ fn timer_owner(timer: Timer) -> Node {
 pub fn is_recurring(timer: Timer) -> bool {
     matches!(
         timer,
-        Timer::IsrTick { .. }
-            | Timer::Heartbeat { .. }
-            | Timer::SessionCheck
+        Timer::Process {
+            task: Task::IsrTick | Task::Heartbeat,
+            ..
+        } | Timer::SessionCheck
             | Timer::UncleanElection
             | Timer::LeaderRebalance
             | Timer::ClientMetadata

@@ -22,7 +22,7 @@ use crate::kafka::ids::{BrokerId, EventId, MessageId, Millis, Offset};
 use crate::kafka::message::{Body, Message, Node};
 use crate::kafka::producer::{METADATA_MAX_AGE, Producer};
 use crate::kafka::release::Feature;
-use crate::kafka::sink::{Sink, Timer};
+use crate::kafka::sink::{Sink, Task, Timer};
 use crate::scenario::value::Scenario;
 use std::sync::Arc;
 
@@ -197,20 +197,10 @@ impl Simulation {
 
                 let period = settings.lag_check_period();
                 let phase = Millis(settings.isr_tick_phase.0 % period.0);
-                outputs.timer(
-                    period.since(phase),
-                    Timer::IsrTick {
-                        broker: id,
-                        incarnation: 0,
-                    },
-                );
-                outputs.timer(
-                    now,
-                    Timer::Heartbeat {
-                        broker: id,
-                        incarnation: 0,
-                    },
-                );
+                cluster.with_broker(now, id, |broker, _| {
+                    broker.schedule(period.since(phase), Task::IsrTick, outputs);
+                    broker.schedule(now, Task::Heartbeat, outputs);
+                });
             }
 
             outputs.timer(settings.session_check_period(), Timer::SessionCheck);

@@ -21,7 +21,7 @@ use highwater_core::kafka::partition::PartitionState;
 use highwater_core::kafka::record::{Batch, Payload};
 use highwater_core::kafka::roles::HwTruncation;
 use highwater_core::kafka::settings::Settings;
-use highwater_core::kafka::sink::Timer;
+use highwater_core::kafka::sink::{Task, Timer};
 use serde_json::{Map, Value, json};
 
 use crate::conformance::case::Fields;
@@ -272,7 +272,10 @@ impl Runner {
                     broker.produce_expires(request, context, sink)
                 }
                 Timer::FetchExpires { request, .. } => broker.fetch_expires(request, context, sink),
-                Timer::AlterPartition { .. } => broker.retry_alter_partition(sink),
+                Timer::Process {
+                    task: Task::AlterPartition,
+                    ..
+                } => broker.retry_alter_partition(sink),
                 _ => {}
             });
         }
