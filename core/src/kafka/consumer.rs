@@ -136,11 +136,7 @@ impl Consumer {
             Some((broker, _)) if !is_up(broker) => {
                 // The connection fails. Back off even if the consumer then returns to the leader,
                 // which may redirect it to the same replica again.
-                if context
-                    .settings
-                    .release
-                    .has(Feature::ReadReplicaClearedOnError)
-                {
+                if context.has(Feature::ReadReplicaClearedOnError) {
                     self.preferred = None;
                 } else {
                     self.metadata_expired = true;
@@ -291,11 +287,7 @@ impl Consumer {
     /// back-off. Always returns false, which tells the caller not to poll immediately.
     fn find_leader<S: Sink>(&mut self, context: &Context<'_>, sink: &mut S) -> bool {
         self.asks = None;
-        if context
-            .settings
-            .release
-            .has(Feature::ReadReplicaClearedOnError)
-        {
+        if context.has(Feature::ReadReplicaClearedOnError) {
             self.preferred = None;
         }
         self.poll_later(context, sink);

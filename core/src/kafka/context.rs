@@ -1,6 +1,7 @@
 //! The context passed to every transition: the settings and the current time.
 
 use super::ids::Millis;
+use super::release::Feature;
 use super::rules::Rules;
 use super::settings::Settings;
 
@@ -27,5 +28,10 @@ impl Context<'_> {
     /// The version-dependent Kafka behaviour that this run uses.
     pub fn rules(&self) -> &Rules {
         &self.settings.rules
+    }
+
+    /// Whether the Kafka release of this run has `feature`.
+    pub fn has(&self, feature: Feature) -> bool {
+        self.settings.release.has(feature)
     }
 }

@@ -51,10 +51,7 @@ impl EpochCache {
         epoch: impl Into<Option<LeaderEpoch>>,
         leo: Offset,
     ) -> DivergingEpoch {
-        let undefined = DivergingEpoch {
-            epoch: None,
-            end_offset: None,
-        };
+        let undefined = DivergingEpoch::default();
         let (Some(epoch), Some(latest)) = (epoch.into(), self.latest()) else {
             return undefined;
         };

@@ -229,11 +229,7 @@ impl Broker {
         fetch: &FetchRequest,
         context: &Context<'_>,
     ) -> bool {
-        fetch.fetch_offset > self.read_limit(fetch)
-            && context
-                .settings
-                .release
-                .has(Feature::FetchPastLimitCompletes)
+        fetch.fetch_offset > self.read_limit(fetch) && context.has(Feature::FetchPastLimitCompletes)
     }
 
     /// Checks the request's leader epoch, if it has one (`Partition.checkCurrentLeaderEpoch`).

@@ -123,12 +123,7 @@ impl Broker {
         self.advance_log_start(response.log_start, Rule::FollowerLogStart, context, sink);
         // Consumers read from this follower only up to its HW (KIP-392), so a new HW may complete
         // their waiting fetches.
-        if to != from
-            && context
-                .settings
-                .release
-                .has(Feature::FollowerHwWakesConsumer)
-        {
+        if to != from && context.has(Feature::FollowerHwWakesConsumer) {
             self.complete_parked_fetches(context, sink);
         }
     }
@@ -273,7 +268,7 @@ impl Broker {
         if response.latest < leo {
             if context.rules().exits_rather_than_truncate && !self.metadata.unclean_leader_election
             {
-                let hangs = !context.settings.release.has(Feature::ExitCompletes);
+                let hangs = !context.has(Feature::ExitCompletes);
                 self.exit(leo, response.latest, hangs, sink);
                 return !hangs;
             }

@@ -179,7 +179,7 @@ pub struct FetchResponse {
 }
 
 /// A leader epoch and the offset at which it ends in a log.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub struct DivergingEpoch {
     /// The epoch, or `None` if undefined (-1).

@@ -54,10 +54,7 @@ impl Broker {
             error: answer.err().map(|error| context.rules().rename(error)),
             asked: asked.epoch,
             request_leader_epoch: asked.current_leader_epoch,
-            answer: answer.unwrap_or(DivergingEpoch {
-                epoch: None,
-                end_offset: None,
-            }),
+            answer: answer.unwrap_or_default(),
         });
         sink.reply(Node::Broker(self.id), from, request, body);
     }

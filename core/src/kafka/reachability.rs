@@ -37,10 +37,7 @@ impl Reachability {
         broker: Option<BrokerId>,
         context: &Context<'_>,
     ) -> bool {
-        let has_timeout = context
-            .settings
-            .release
-            .has(Feature::ConnectionSetupTimeout);
+        let has_timeout = context.has(Feature::ConnectionSetupTimeout);
         let hangs = |id: &BrokerId| self.blackholed.contains(*id) && !self.cut.contains(*id);
         let Some(broker) = broker.filter(|id| has_timeout && hangs(id)) else {
             self.connecting = None;

@@ -78,7 +78,7 @@ impl Controller {
         let winner = self
             .choose_offline_partition_leader(rules, isr.clone())
             .winner;
-        if winner.is_none() && !context.settings.release.has(Feature::AbsentLeaderCleared) {
+        if winner.is_none() && !context.has(Feature::AbsentLeaderCleared) {
             return;
         }
 
