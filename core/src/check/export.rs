@@ -19,7 +19,7 @@ use super::counterexample::{Counterexample, Snapshot};
 use super::difference::{Difference, period};
 use super::event::{Asked, CheckEvent, StopKind};
 use super::question::Question;
-use crate::kafka::ids::{BrokerId, BrokerSet, LeaderEpoch, Millis, Offset};
+use crate::kafka::ids::{BrokerId, BrokerSet, LeaderEpoch, Millis, Offset, permutations};
 use crate::kafka::map::Map;
 use crate::kafka::partition::PartitionState;
 use crate::kafka::settings::{FetchMode, IsrMode, ProducerMetadata, Settings};
@@ -49,7 +49,7 @@ impl Counterexample {
         };
 
         let first = self.snapshots.first().and_then(|s| s.partition.leader);
-        for order in permutations(&question.settings.replicas) {
+        for order in permutations(&question.settings.replicas, usize::MAX) {
             if order.first().copied() != first {
                 continue;
             }
@@ -130,21 +130,6 @@ fn settings(question: &Question, order: Vec<BrokerId>) -> Settings {
         client_rack: String::new(),
         ..asked.clone()
     }
-}
-
-/// All permutations of `list`.
-fn permutations(list: &[BrokerId]) -> Vec<Vec<BrokerId>> {
-    let mut found: Vec<Vec<BrokerId>> = vec![Vec::new()];
-    for _ in 0..list.len() {
-        let mut longer = Vec::new();
-        for order in &found {
-            for id in list.iter().filter(|id| !order.contains(*id)) {
-                longer.push([order.as_slice(), &[*id]].concat());
-            }
-        }
-        found = longer;
-    }
-    found
 }
 
 /// A metadata image that has not been delivered yet.

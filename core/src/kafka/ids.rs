@@ -195,3 +195,16 @@ impl fmt::Display for BrokerSet {
         Ok(())
     }
 }
+
+/// The first `most` orders of distinct `brokers`, starting with the given one.
+pub(crate) fn permutations(brokers: &[BrokerId], most: usize) -> Vec<Vec<BrokerId>> {
+    if brokers.is_empty() {
+        return vec![Vec::new()];
+    }
+    let starting_with = |&first: &BrokerId| {
+        let others: Vec<_> = brokers.iter().copied().filter(|id| *id != first).collect();
+        let rests = permutations(&others, most).into_iter();
+        rests.map(move |rest| [vec![first], rest].concat())
+    };
+    brokers.iter().flat_map(starting_with).take(most).collect()
+}

@@ -82,7 +82,7 @@ pub struct Recorder {
     /// The time of the last `PartitionChanged` event.
     pub(super) last_partition_change: Millis,
     /// Reusable buffers for the messages and timers that the cluster produces.
-    lists: Lists,
+    pub(super) lists: Lists,
 }
 
 /// Buffers for the messages and timers that the cluster produces while it handles one message,
@@ -115,20 +115,6 @@ impl Recorder {
     /// Whether all events, messages and steps are stored.
     fn keeps_all(&self) -> bool {
         self.mode == Mode::All
-    }
-
-    /// Takes the reusable output buffers. Return them with [`Recorder::keep_lists`].
-    pub fn take_lists(&mut self) -> Lists {
-        std::mem::take(&mut self.lists)
-    }
-
-    /// Stores emptied output buffers for reuse.
-    pub fn keep_lists(
-        &mut self,
-        sends: Vec<Waiting>,
-        timers: Vec<(Millis, Timer, Option<EventId>)>,
-    ) {
-        self.lists = (sends, timers);
     }
 
     /// The number of events so far, including those that were counted but not stored.

@@ -12,7 +12,7 @@ use super::start::{controller_start, establish_leader, first_truncation, load};
 use super::traffic::RunningTraffic;
 use super::transaction_state::Transactions;
 use crate::kafka::broker::{Broker, Process};
-use crate::kafka::cause::{Cause, Rule};
+use crate::kafka::cause::Cause;
 use crate::kafka::cluster::{Cluster, Input};
 use crate::kafka::consumer::Consumer;
 use crate::kafka::context::Context;
@@ -62,18 +62,6 @@ pub struct Outputs<'a> {
     pub recorder: &'a mut Recorder,
     sends: Vec<Waiting>,
     timers: Vec<(Millis, Timer, Option<EventId>)>,
-}
-
-impl<'a> Outputs<'a> {
-    /// Creates an empty collector that records events in `recorder`.
-    pub fn new(recorder: &'a mut Recorder) -> Outputs<'a> {
-        let (sends, timers) = recorder.take_lists();
-        Outputs {
-            recorder,
-            sends,
-            timers,
-        }
-    }
 }
 
 impl Sink for Outputs<'_> {
@@ -453,7 +441,12 @@ impl Simulation {
         recorder.begin(self.now, trigger);
         let running = self.running_brokers();
 
-        let mut outputs = Outputs::new(recorder);
+        let (sends, timers) = std::mem::take(&mut recorder.lists);
+        let mut outputs = Outputs {
+            recorder,
+            sends,
+            timers,
+        };
         let result = act(self, &mut outputs);
         self.isr_order
             .follow(&self.cluster.controller.partition, false);
@@ -470,7 +463,7 @@ impl Simulation {
         for (id, message) in sends.drain(..) {
             self.send(id, message, recorder);
         }
-        recorder.keep_lists(sends, timers);
+        recorder.lists = (sends, timers);
 
         let died = running & !self.running_brokers();
         if died != 0 {

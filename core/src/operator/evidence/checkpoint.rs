@@ -14,34 +14,6 @@ const MAX_ENTRIES: usize = 100_000;
 /// A version other than 0, a wrong entry count, a malformed entry, or entries that do not increase
 /// (Kafka would drop the earlier ones when loading).
 pub fn read_epochs(text: &str) -> Result<Vec<(LeaderEpoch, Offset)>, ReadError> {
-    let mut last: Option<(LeaderEpoch, Offset)> = None;
-    entries(text, |number, line| {
-        let expected = "an epoch and its start offset, such as `5 120`";
-        let mut words = line.split_whitespace();
-        let epoch = words.next().and_then(|word| word.parse().ok());
-        let start = words.next().and_then(|word| word.parse().ok());
-        let (Some(epoch), Some(start), None) = (epoch, start, words.next()) else {
-            return Err(read_error(number, line, expected));
-        };
-
-        let (epoch, start) = (LeaderEpoch(epoch), Offset(start));
-        if last.is_some_and(|(last_epoch, last_start)| epoch <= last_epoch || start <= last_start) {
-            return Err(read_error(
-                number,
-                line,
-                "an epoch and an offset that are larger than those of the line before",
-            ));
-        }
-        last = Some((epoch, start));
-        Ok((epoch, start))
-    })
-}
-
-/// Checks the version and entry count, and calls `read` with each entry's line number and text.
-fn entries<T>(
-    text: &str,
-    mut read: impl FnMut(usize, &str) -> Result<T, ReadError>,
-) -> Result<Vec<T>, ReadError> {
     // Pasted text may have indentation and blank lines.
     let mut lines = text
         .lines()
@@ -49,12 +21,9 @@ fn entries<T>(
         .map(|(place, line)| (place + 1, line.trim()))
         .filter(|(_, line)| !line.is_empty());
 
-    match lines.next() {
-        Some((_, "0")) => {}
-        Some((number, line)) => {
-            return Err(read_error(number, line, "the version of the file, `0`"));
-        }
-        None => return Err(read_error(1, "", "the version of the file, `0`")),
+    let (number, version) = lines.next().unwrap_or((1, ""));
+    if version != "0" {
+        return Err(read_error(number, version, "the version of the file, `0`"));
     }
 
     let expected = "the number of entries that follow";
@@ -75,7 +44,7 @@ fn entries<T>(
                 "no more entries than the second line says",
             ));
         }
-        list.push(read(number, line)?);
+        list.push(read_entry(number, line, list.last())?);
         end = number;
     }
 
@@ -87,4 +56,25 @@ fn entries<T>(
         ));
     }
     Ok(list)
+}
+
+/// An epoch and its start offset.
+type Entry = (LeaderEpoch, Offset);
+
+/// Parses the entry on line `number`, which must follow `previous`.
+fn read_entry(number: usize, line: &str, previous: Option<&Entry>) -> Result<Entry, ReadError> {
+    let mut words = line.split_whitespace();
+    let epoch = words.next().and_then(|word| word.parse().ok());
+    let start = words.next().and_then(|word| word.parse().ok());
+    let (Some(epoch), Some(start), None) = (epoch, start, words.next()) else {
+        let expected = "an epoch and its start offset, such as `5 120`";
+        return Err(read_error(number, line, expected));
+    };
+
+    let (epoch, start) = (LeaderEpoch(epoch), Offset(start));
+    if previous.is_some_and(|last| epoch <= last.0 || start <= last.1) {
+        let expected = "an epoch and an offset that are larger than those of the line before";
+        return Err(read_error(number, line, expected));
+    }
+    Ok((epoch, start))
 }

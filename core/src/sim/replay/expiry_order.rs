@@ -5,7 +5,7 @@
 //! fenced first.
 
 use crate::kafka::event::EventKind;
-use crate::kafka::ids::{BrokerId, BrokerSet, Millis};
+use crate::kafka::ids::{BrokerId, BrokerSet, Millis, permutations};
 use crate::sim::{Run, Simulation};
 
 /// Enough for a replay to try every order of four brokers (4! = 24).
@@ -32,23 +32,8 @@ pub(super) fn alternative_orders(run: &Run) -> Vec<Vec<BrokerId>> {
         .flatten()
         .map(|(_, broker)| *broker)
         .collect();
-    permutations(&tied).split_off(1)
-}
-
-/// The first [`MAX_EXPIRY_ORDERS`] permutations, starting with the ascending one.
-fn permutations(brokers: &BrokerSet) -> Vec<Vec<BrokerId>> {
-    if brokers.is_empty() {
-        return vec![Vec::new()];
-    }
-    let starting_with = |first| {
-        let rests = permutations(&brokers.without(first)).into_iter();
-        rests.map(move |rest| [vec![first], rest].concat())
-    };
-    brokers
-        .iter()
-        .flat_map(starting_with)
-        .take(MAX_EXPIRY_ORDERS)
-        .collect()
+    let tied: Vec<_> = tied.iter().collect();
+    permutations(&tied, MAX_EXPIRY_ORDERS).split_off(1)
 }
 
 /// Makes tied sessions expire in `order`, by moving the last heartbeat of the broker that should go
