@@ -239,8 +239,6 @@ pub enum Quantity {
     ConsumerPosition,
     /// A request's `acks`.
     Acks,
-    /// The number of replicas.
-    ReplicationFactor,
     /// The size of an ISR.
     IsrSize,
     /// `replica.lag.time.max.ms`.
@@ -276,8 +274,6 @@ pub enum Quantity {
     OwnEpochEnd,
     /// The producer sequence number of a batch's first record.
     Sequence,
-    /// The sequence number that the leader expected in a producer's next batch.
-    ExpectedSequence,
     /// The number of records in a batch.
     Records,
     /// The attempt number of a produce call.
@@ -364,8 +360,6 @@ macro_rules! rules {
 rules! {
     /// The scenario script caused the event directly.
     Script: "script", None;
-    /// The event sets up the cluster's initial state.
-    Start: "start", None;
     /// A message arrives after the link's latency.
     Link: "link", None;
     /// A message is lost because its network link is cut or its receiver is down.
@@ -423,8 +417,6 @@ rules! {
     LeaderAppend: "Partition.appendRecordsToLeader", None;
     /// An `acks=all` write is rejected while the ISR is below min ISR.
     MinIsrGate: "Partition.appendRecordsToLeader", None;
-    /// acks must be -1, 0 or 1.
-    ValidAcks: "ReplicaManager.isValidRequiredAcks", None;
     /// Only the leader accepts writes.
     NotLeader: "ReplicaManager.appendToLocalLog", None;
     /// The leader recognises a retried batch as a duplicate.
@@ -465,8 +457,6 @@ rules! {
     /// A follower's fetch offset has reached the leader's LEO from the time of its previous fetch.
     /// The follower counts as caught up at that earlier time.
     PreviousFetch: "Replica.updateFetchStateOrThrow", None;
-    /// A fetch with a stale broker epoch is rejected.
-    FetchBrokerEpoch: "Replica.updateFetchStateOrThrow", Some(903);
     /// The leader removes followers that are not caught up from the ISR.
     IsrShrink: "Partition.maybeShrinkIsr", None;
     /// A replica joins the ISR.
@@ -485,8 +475,6 @@ rules! {
     MakeFollower: "Partition.makeFollower", None;
     /// A broker applies metadata from the controller.
     ApplyMetadata: "ReplicaManager.applyDelta", None;
-    /// A follower starts to fetch.
-    FetcherStart: "AbstractFetcherThread.partitionFetchState", None;
     /// A follower appends the batches from a fetch response.
     FollowerAppend: "ReplicaFetcherThread.processPartitionData", None;
     /// A follower updates its HW from the leader's fetch response.
@@ -504,10 +492,6 @@ rules! {
     TruncationDelay: "AbstractFetcherThread.updateFetchOffsetAndMaybeMarkTruncationComplete", None;
     /// A follower stops fetching until the leader epoch changes.
     PartitionFenced: "AbstractFetcherThread.onPartitionFenced", None;
-    /// A node ignores a response that is outdated by the time it arrives.
-    StaleResponse: "AbstractFetcherThread.processFetchRequest", None;
-    /// A follower stops appending at a batch with a newer leader epoch than its own.
-    HigherEpochBatch: "UnifiedLog.hasHigherPartitionLeaderEpoch", None;
     /// A starting broker loads its log from disk.
     LogLoad: "LogLoader.load", None;
     /// A starting broker restores its HW from the checkpoint file.
@@ -574,8 +558,6 @@ rules! {
     ElectLeaders: "ReplicationControlManager.electLeader", None;
     /// An operator changes a topic config.
     AlterConfig: "ConfigurationControlManager.incrementalAlterConfigs", None;
-    /// The consumer reads the records that are visible to it.
-    ConsumerRead: "Fetcher.collectFetch", None;
     /// A `read_uncommitted` consumer reads only below the HW.
     ConsumerHw: "Partition.readRecords", None;
     /// A `read_committed` consumer reads only below the LSO.

@@ -115,8 +115,6 @@ pub enum IsrChange {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub enum ChangeReason {
-    /// The partition was created.
-    Created,
     /// The broker's session expired.
     #[cfg_attr(feature = "json", serde(with = "crate::sim::json::shape::broker"))]
     SessionExpired(BrokerId),
@@ -192,16 +190,6 @@ pub enum Loss {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[cfg_attr(feature = "json", derive(serde::Serialize))]
 pub enum Stale {
-    /// The leader epoch has changed since the request.
-    LeaderEpoch,
-    /// The fetch offset has changed since the request.
-    FetchOffset,
-    /// The leader's partition state has changed since it proposed the ISR change.
-    PartitionState,
-    /// The received metadata is no newer than the metadata that the broker has already applied.
-    Metadata,
-    /// The broker's process has restarted since it sent the request.
-    Incarnation,
     /// The produce attempt has already completed or been abandoned.
     Attempt,
 }

@@ -168,7 +168,6 @@ impl Narrator<'_> {
     pub(super) fn describe_change_reason(&self, event: &Event, reason: ChangeReason) -> String {
         let text = self.text;
         match reason {
-            ChangeReason::Created => say!(text, ReasonCreated),
             ChangeReason::SessionExpired(broker) => match self.time_without_heartbeat(event) {
                 Some(waited) => say!(text, ReasonSessionExpiredAfter, broker, waited),
                 None => say!(text, ReasonSessionExpired, broker),

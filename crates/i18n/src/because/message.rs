@@ -69,11 +69,6 @@ impl Narrator<'_> {
             None => say!(text, BodySomething),
         };
         match why {
-            Stale::LeaderEpoch => say!(text, IgnoredLeaderEpoch, by, what),
-            Stale::FetchOffset => say!(text, IgnoredFetchOffset, by, what),
-            Stale::PartitionState => say!(text, IgnoredPartitionState, by, what),
-            Stale::Metadata => say!(text, IgnoredMetadata, by, what),
-            Stale::Incarnation => say!(text, IgnoredIncarnation, by, what),
             Stale::Attempt => say!(text, IgnoredAttempt, by, what),
         }
     }

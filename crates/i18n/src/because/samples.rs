@@ -82,7 +82,6 @@ pub(super) fn cause_with_inputs(rule: Rule) -> Cause {
         .number(Quantity::MinIsr, 2_u32)
         .number(Quantity::IsrSize, 1_u32)
         .number(Quantity::Sequence, 7_u32)
-        .number(Quantity::ExpectedSequence, 5_u32)
         .number(Quantity::Waited, Millis(9_000))
         .number(Quantity::Backoff, Millis(100))
         .number(Quantity::LagTimeMax, Millis(30_000))
@@ -204,21 +203,12 @@ fn messages() -> Vec<EventKind> {
             kinds.push(EventKind::MessageLost { message, why });
         }
     }
-    for why in [
-        Stale::LeaderEpoch,
-        Stale::FetchOffset,
-        Stale::PartitionState,
-        Stale::Metadata,
-        Stale::Incarnation,
-        Stale::Attempt,
-    ] {
-        for message in [None, Some(MessageId(2))] {
-            kinds.push(EventKind::MessageIgnored {
-                message,
-                by: Node::Consumer,
-                why,
-            });
-        }
+    for message in [None, Some(MessageId(2))] {
+        kinds.push(EventKind::MessageIgnored {
+            message,
+            by: Node::Consumer,
+            why: Stale::Attempt,
+        });
     }
     kinds
 }

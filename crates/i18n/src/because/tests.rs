@@ -101,7 +101,6 @@ fn every_number_has_a_name_in_every_language() {
             Quantity::UncleanElection,
             Quantity::ConsumerPosition,
             Quantity::Acks,
-            Quantity::ReplicationFactor,
             Quantity::FetchMaxWait,
             Quantity::FetchOffset,
             Quantity::ResponseHw,

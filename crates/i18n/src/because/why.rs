@@ -175,7 +175,6 @@ impl Narrator<'_> {
         let text = self.text;
         Some(match rule {
             Rule::Script => say!(text, WhyScript),
-            Rule::Start => say!(text, WhyStart),
             Rule::Link => say!(text, WhyLink, wait = cause.millis(Quantity::Waited)?),
             Rule::LinkBroken => say!(text, WhyLinkBroken),
             Rule::AcksNone => say!(text, WhyAcksNone),
@@ -241,16 +240,9 @@ impl Narrator<'_> {
         Some(match rule {
             Rule::LeaderAppend => say!(text, WhyLeaderAppend),
             Rule::MinIsrGate => self.explain_min_isr_gate(cause),
-            Rule::ValidAcks => say!(text, WhyValidAcks),
             Rule::NotLeader => say!(text, WhyNotLeader),
             Rule::Duplicate => say!(text, WhyDuplicate),
-            Rule::SequenceCheck => match (
-                cause.count(Quantity::Sequence),
-                cause.count(Quantity::ExpectedSequence),
-            ) {
-                (Some(sequence), Some(expected)) => say!(text, WhySequence, sequence, expected),
-                _ => say!(text, WhySequencePlain),
-            },
+            Rule::SequenceCheck => say!(text, WhySequencePlain),
             Rule::ProducerEpochCheck => say!(text, WhyProducerEpoch),
             Rule::HwFreeze => say!(text, WhyHwFreeze),
             Rule::DelayedProduceCheck => {
@@ -286,7 +278,6 @@ impl Narrator<'_> {
             Rule::DelayedFetchExpired => say!(text, WhyFetchExpired),
             Rule::FollowerState => say!(text, WhyFollowerState),
             Rule::PreviousFetch => say!(text, WhyPreviousFetch),
-            Rule::FetchBrokerEpoch => say!(text, WhyFetchBrokerEpoch),
             Rule::IsrShrink => self.explain_isr_shrink(cause),
             Rule::IsrExpand => {
                 let leo = recorded_value(cause, |q| matches!(q, Quantity::FollowerLeo { .. }))
@@ -347,7 +338,6 @@ impl Narrator<'_> {
             Rule::MakeLeader => say!(text, WhyMakeLeader),
             Rule::MakeFollower => say!(text, WhyMakeFollower),
             Rule::ApplyMetadata => say!(text, WhyApplyMetadata),
-            Rule::FetcherStart => say!(text, WhyFetcherStart),
             Rule::FollowerAppend => say!(text, WhyFollowerAppend),
             Rule::FollowerHw => say!(text, WhyFollowerHw),
             Rule::FollowerTruncate => say!(text, WhyFollowerTruncate),
@@ -363,8 +353,6 @@ impl Narrator<'_> {
                 say!(text, WhyTruncationDelay, wait = wait.unwrap_or_default())
             }
             Rule::PartitionFenced => say!(text, WhyPartitionFenced),
-            Rule::StaleResponse => say!(text, WhyStaleResponse),
-            Rule::HigherEpochBatch => say!(text, WhyHigherEpochBatch),
             Rule::LogLoad => say!(text, WhyLogLoad),
             Rule::HwCheckpoint => say!(text, WhyHwCheckpoint),
             Rule::PowerLoss => say!(text, WhyPowerLoss),
@@ -409,10 +397,9 @@ impl Narrator<'_> {
     fn explain_client_rule(&self, rule: Rule) -> Option<String> {
         let text = self.text;
         Some(match rule {
-            Rule::ConsumerRead | Rule::ConsumerLso if !self.settings().rules.transactions => {
+            Rule::ConsumerLso if !self.settings().rules.transactions => {
                 say!(text, WhyConsumerHw)
             }
-            Rule::ConsumerRead => say!(text, WhyConsumerRead),
             Rule::ConsumerHw => say!(text, WhyConsumerHw),
             Rule::ConsumerLso => say!(text, WhyConsumerLso),
             Rule::ConsumerReset => say!(text, WhyConsumerReset),

@@ -97,7 +97,6 @@ pub fn controller() -> Vec<EventKind> {
         election,
     };
     for reason in [
-        ChangeReason::Created,
         ChangeReason::SessionExpired(B1),
         ChangeReason::ControlledShutdown(B1),
         ChangeReason::Registered {
