@@ -226,7 +226,7 @@ fn producer_labels(context: &SceneContext<'_>, cluster: &Cluster) -> Vec<Label> 
     let unconfirmed = without_ack(NoLatency::NotRequested);
     let [lost, offline] = RecordGroup::lost_and_offline(context, cluster, Lane::Producer);
     let no_ack = say!(text, TimelineNoAck);
-    let silently = say!(text, StoryUnreachablely);
+    let silently = say!(text, StorySilently);
     let waiting = waiting_records(context, |record, write| {
         if context.happened_by_end(record.sent.event) {
             write.ack.as_ref()
