@@ -35,9 +35,18 @@ impl Broker {
         let isr = leader.committed_isr.minus(&out);
         let id = self.id;
         let cause = || {
-            let mut cause = Cause::of(Rule::IsrShrink)
+            // Only `replica.lag.max.messages` removes a follower that is within the time limit.
+            let limit = context.settings.replica_lag_time_max;
+            let mut states = out.iter().filter_map(|it| leader.followers.get(&it));
+            let rule = if states.any(|it| it.caught_up_within(context.now, limit)) {
+                Rule::LagMessages
+            } else {
+                Rule::IsrShrink
+            };
+
+            let mut cause = Cause::of(rule)
                 .number(Quantity::CommittedIsr(id), &leader.committed_isr)
-                .number(Quantity::LagTimeMax, context.settings.replica_lag_time_max)
+                .number(Quantity::LagTimeMax, limit)
                 .number(Quantity::Leo(id), leo);
             for follower in out.iter() {
                 let state = leader.followers.get(&follower);

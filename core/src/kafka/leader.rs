@@ -123,7 +123,7 @@ impl FollowerState {
         self.leo == Some(leader_leo) || self.caught_up_within(now, lag_time_max)
     }
 
-    fn caught_up_within(&self, now: Millis, time: Millis) -> bool {
+    pub(super) fn caught_up_within(&self, now: Millis, time: Millis) -> bool {
         self.last_caught_up.is_some_and(|at| now.since(at) <= time)
     }
 
