@@ -5,9 +5,10 @@ import { box, button } from "../helpers/lab";
 import { expect, open, ready, test } from "../helpers/page";
 
 const SPEED = 8;
+const MISSED = "As it stands, this run does not reach the goal. Reset and try again";
 
 const experiment = (page: Page) => page.getByRole("region", { name: /^Experiment/ });
-const task = (page: Page) => experiment(page).getByRole("status").filter({ hasText: /^(Still to do|Your run is off track|The experiment is done)/ });
+const task = (page: Page) => experiment(page).getByRole("status").filter({ hasText: /^(Still to do|As it stands|The experiment is done)/ });
 
 async function scrollToExperiment(page: Page): Promise<Locator> {
   const section = experiment(page);
@@ -37,11 +38,23 @@ test("stalling the wrong broker and crashing the leader suggests Reset, which st
   await press(page, clock, "Stall", 3);
   await expect(task(page)).toHaveText(/crash the leader$/);
   await press(page, clock, "Crash", 1);
-  await expect(task(page)).toContainText("Your run is off track");
+  await expect(task(page)).toHaveText(MISSED);
 
   await button(task(page), "Reset and try again").click();
   await expect(button(experiment(page), "Play")).toBeFocused();
   await expect(task(page)).toHaveText(/crash the leader$/);
+});
+
+test("a run that misses the goal can still be finished by another click", async ({ page, clock }) => {
+  await start(page, "first-ten-minutes");
+  for (const broker of [2, 1]) await press(page, clock, "Crash", broker);
+  await playFor(clock, 15);
+  await expect(task(page)).toHaveText(MISSED);
+  await expect(task(page)).toBeInViewport({ ratio: 1 });
+
+  await press(page, clock, "Restart", 1);
+  await playFor(clock, 20);
+  await expect(task(page)).toContainText("The experiment is done.");
 });
 
 test("an experiment keeps no rows for the toggles that it lacks", async ({ page }) => {
@@ -55,7 +68,7 @@ test("shutting every broker down does not finish the task of crashing one", asyn
   await start(page, "how-long-is-a-failover");
   for (const broker of [1, 2, 3]) await press(page, clock, "Shut down", broker);
   await playFor(clock, 20);
-  await expect(task(page)).toContainText(/off track for this goal: crash the new leader.*Reset/);
+  await expect(task(page)).toHaveText(MISSED);
 });
 
 test("a finished experiment stays finished after a reload, also if a later attempt was given up", async ({ page, clock }) => {
@@ -73,6 +86,6 @@ test("a finished experiment stays finished after a reload, also if a later attem
   await expectFinishedAfterReload();
 
   await press(page, clock, "Crash", 3);
-  await expect(task(page)).toContainText("off track for this goal: crash the leader");
+  await expect(task(page)).toHaveText(MISSED);
   await expectFinishedAfterReload();
 });

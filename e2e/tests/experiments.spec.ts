@@ -136,7 +136,7 @@ test("crashing a follower does not end the task of crashing the leader, and a do
   await button(follower, "Crash").dblclick({ delay: 40 });
   await playFor(clock, 30);
   await expect(button(follower, "Restart")).toBeVisible();
-  await expect(section.getByText(/off track for this goal: crash the leader/)).toBeVisible();
+  await expect(section.getByText("this run does not reach the goal")).toBeVisible();
 });
 
 test("the focus stays on a broker that is shut down", async ({ page, clock }) => {

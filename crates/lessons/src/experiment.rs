@@ -53,8 +53,6 @@ pub struct Setup {
     /// The conditions that the reader's run must meet, in order. Without any, the task ends after as
     /// many clicks as the solution has.
     pub goals: Vec<Condition>,
-    /// For each goal, the number of the solution's clicks that lead to it.
-    pub clicks_needed: Vec<usize>,
     pub buttons: Buttons,
     pub toggles: Vec<Toggle>,
     /// The charts, and the details of the brokers' cards.
@@ -81,14 +79,13 @@ impl Setup {
         }
 
         // Reset takes the clicks back.
-        let result = session.result();
-        let Some(first_click) = result.times.get(self.opening_steps) else {
+        let Some(first_click) = self.first_click(session) else {
             return TaskProgress::default();
         };
         let now = session.playhead();
-        while now.at >= *first_click
+        while now.at >= first_click
             && let Some(goal) = self.goals.get(progress.goals_met)
-            && let Some(at) = met_by_playhead(goal, session, progress.met_at.max(*first_click))
+            && let Some(at) = met_by_playhead(goal, session, progress.met_at.max(first_click))
         {
             progress.goals_met += 1;
             progress.met_at = at;
@@ -110,42 +107,31 @@ impl Setup {
         progress
     }
 
-    /// The number of clicks that `session` has added to the script.
-    pub fn clicks(&self, session: &Session) -> usize {
-        let steps = session.scenario().steps.len();
-        steps.saturating_sub(self.opening_steps)
+    /// The time of the first click that `session` has added to the script.
+    pub fn first_click(&self, session: &Session) -> Option<Millis> {
+        session.result().times.get(self.opening_steps).copied()
     }
 
-    /// Whether the reader should start over: the run will miss a goal, although it has as many
-    /// clicks as the solution needs for that goal, or has no traffic left. This reads the rest of
-    /// the run, which is too slow for every frame.
+    /// Whether to offer Reset: the run misses a goal as it stands, although it has as many clicks as
+    /// the solution, or no traffic left. A further click may still meet that goal. This reads the
+    /// rest of the run, which is too slow for every frame.
     pub fn is_off_path(&self, progress: TaskProgress, session: &Session) -> bool {
-        let missed = self.first_missed_goal(progress.goals_met, session);
-        let Some(goal) = self.goals.get(missed) else {
-            return false;
-        };
-        // A flip reruns the clicks, so it is never too late for one.
-        if asked_setting(goal).is_some() {
+        if session.scenario().steps.len() < self.solved_steps && session.is_sending() {
             return false;
         }
-        self.clicks(session) >= self.clicks_needed[missed] || !session.is_sending()
-    }
-
-    /// The index of the first goal from `next` on that the run will miss without another click or
-    /// flip. It is the number of goals if there is none.
-    pub fn first_missed_goal(&self, next: usize, session: &Session) -> usize {
-        let Some(&first_click) = session.result().times.get(self.opening_steps) else {
-            return next;
+        let Some(first_click) = self.first_click(session) else {
+            return true;
         };
 
         let mut from = first_click.max(session.playhead().at);
-        for (index, goal) in self.goals.iter().enumerate().skip(next) {
+        for goal in &self.goals[progress.goals_met..] {
             match first_met(goal, session, from..=session.live_end()) {
                 Ok(at) => from = at,
-                Err(_) => return index,
+                // A flip reruns the clicks, so it is never too late for one.
+                Err(_) => return asked_setting(goal).is_none(),
             }
         }
-        self.goals.len()
+        false
     }
 
     fn stage_by_clicks(&self, stage: Stage, session: &Session) -> Stage {

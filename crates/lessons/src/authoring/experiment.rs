@@ -53,7 +53,6 @@ pub fn resolve(
         solved_steps: 0,
         opening_steps: script.scenario().steps.len(),
         goals: Vec::new(),
-        clicks_needed: Vec::new(),
         buttons: Buttons::of(&buttons),
         toggles,
         parts: Parts::ALL
@@ -68,15 +67,12 @@ pub fn resolve(
     let mut session = setup.session();
     // A solution may begin before the instant at which the experiment opens.
     session.apply(Command::First);
-    let mut clicked = Vec::new();
     for step in spec.solution.get_ref() {
         source.take(step, click(&setup, &mut session, step.get_ref()))?;
-        clicked.push(session.clone());
     }
     setup.solved_script = session.text().to_string();
     setup.solved_steps = session.scenario().steps.len();
     setup.goals = check_goals(&spec.goals, &setup, source)?;
-    setup.clicks_needed = clicks_needed(&setup, &clicked);
 
     let runs = solved_runs(&session, &setup.toggles);
     let facts = Facts {
@@ -90,7 +86,7 @@ pub fn resolve(
 /// Parses the goals, and checks that the solution and the flips that they ask for meet them in order.
 fn check_goals(goals: &[spec::Goal], setup: &Setup, source: &mut Source) -> Option<Vec<Condition>> {
     let mut session = setup.solved_session();
-    let mut from = *session.result().times.get(setup.opening_steps)?;
+    let mut from = setup.first_click(&session)?;
 
     let mut conditions = Vec::new();
     for spec::Goal { check, .. } in goals {
@@ -106,20 +102,6 @@ fn check_goals(goals: &[spec::Goal], setup: &Setup, source: &mut Source) -> Opti
         conditions.push(goal);
     }
     Some(conditions)
-}
-
-/// For each goal, the fewest of the solution's clicks that lead to it. `clicked` has the session
-/// after each click. A flip, and any goal after one, needs them all.
-fn clicks_needed(setup: &Setup, clicked: &[Session]) -> Vec<usize> {
-    let mut needed = Vec::new();
-    for session in clicked {
-        let mut rewound = session.clone();
-        rewound.apply(Command::First);
-        let reached = setup.first_missed_goal(0, &rewound);
-        needed.resize(reached.max(needed.len()), setup.clicks(session));
-    }
-    needed.resize(setup.goals.len(), clicked.len());
-    needed
 }
 
 /// Parses names that are separated by spaces or, as in a widget's attribute, by commas.

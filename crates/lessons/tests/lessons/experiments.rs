@@ -287,7 +287,7 @@ eligible-leader-replicas | stop 2; stop 3; kill 1; start 2; start 3; start 1; wa
 ";
 
 #[test]
-fn a_run_of_another_kind_is_sent_to_reset_at_once_and_never_opens_the_result() {
+fn a_run_of_another_kind_is_offered_reset_and_never_opens_the_result() {
     for (slug, steps) in DETOURS.lines().filter_map(|line| line.split_once(" | ")) {
         let setup = setup_of(slug);
         let mut reader = Reader::new(setup, setup.session());
@@ -295,8 +295,15 @@ fn a_run_of_another_kind_is_sent_to_reset_at_once_and_never_opens_the_result() {
 
         // A flip to the wrong value only takes another flip.
         let needs_reset = !steps.ends_with("acks=0");
-        assert_eq!(reader.is_off_path(), needs_reset, "{slug}: {steps}");
+        let has_all_clicks = reader.session.scenario().steps.len() >= setup.solved_steps;
+        assert_eq!(
+            reader.is_off_path(),
+            needs_reset && has_all_clicks,
+            "{slug}: {steps}"
+        );
+
         reader.play_to_end();
+        assert_eq!(reader.is_off_path(), needs_reset, "{slug}: {steps}");
         assert_ne!(reader.progress.stage, Stage::Done, "{slug}: {steps}");
     }
 }
@@ -327,13 +334,19 @@ fn skipping_to_the_end_of_a_solution_meets_the_goals_on_the_way() {
 #[test]
 fn a_further_click_can_return_to_the_task() {
     let setup = setup_of("first-ten-minutes");
-    let mut reader = Reader::new(setup, setup.session());
-    for (steps, is_off_path) in [("kill 3", true), ("wait; start 3; wait; kill 1", false)] {
-        reader.follow(steps);
-        assert_eq!(reader.is_off_path(), is_off_path, "{steps}");
+    for (detour, way_back) in [
+        ("kill 3", "wait; start 3; wait; kill 1"),
+        ("kill 2; kill 1", "wait; start 1"),
+    ] {
+        let mut reader = Reader::new(setup, setup.session());
+        reader.follow(detour);
+        assert!(reader.is_off_path(), "{detour}");
+
+        reader.follow(way_back);
+        assert!(!reader.is_off_path(), "{detour}");
+        reader.play_to_end();
+        assert_eq!(reader.progress.stage, Stage::Done, "{detour}");
     }
-    reader.play_to_end();
-    assert_eq!(reader.progress.stage, Stage::Done);
 }
 
 #[test]

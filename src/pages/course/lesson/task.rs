@@ -85,7 +85,7 @@ impl Task {
 
     fn assess(self, session: &Session) {
         let setup = self.setup.read_value();
-        if setup.clicks(session) > 0 {
+        if setup.first_click(session).is_some() {
             self.is_restored.set(false);
         }
         let is_off_path = setup.is_off_path(self.progress.get_untracked(), session);
@@ -98,7 +98,7 @@ impl Task {
     }
 }
 
-/// Says what is left to do and whether that takes a Reset, or that the experiment is done.
+/// Says what is left to do, that the run misses the goal, or that the experiment is done.
 #[component]
 pub fn TaskStatus(task: Task) -> impl IntoView {
     let text = use_text();
@@ -115,9 +115,9 @@ pub fn TaskStatus(task: Task) -> impl IntoView {
         focus::first_of(&[".experiment .player-toggle"]);
         task.reset.notify();
     };
-    let missed = move |goal: &String| {
+    let missed = move || {
         view! {
-            {inline(&say!(text, ExperimentOffPath, name = *goal))}" "
+            {say!(text, ExperimentOffPath)}" "
             <button type="button" class="link" on:click=retry>{say!(text, ExperimentRetry)}</button>
         }
     };
@@ -127,7 +127,7 @@ pub fn TaskStatus(task: Task) -> impl IntoView {
         match (progress.stage, goals.get(progress.goals_met)) {
             (Stage::Done, _) => Some(done().into_any()),
             _ if task.is_restored.get() => Some(done().into_any()),
-            (_, Some(goal)) if task.is_off_path.get() => Some(missed(goal).into_any()),
+            _ if task.is_off_path.get() => Some(missed().into_any()),
             (_, Some(goal)) => Some(inline(&say!(text, ExperimentToDo, name = *goal)).into_any()),
             (Stage::Flipping, None) => {
                 let toggles = &task.setup.read_value().toggles;
