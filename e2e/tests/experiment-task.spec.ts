@@ -57,6 +57,15 @@ test("a run that misses the goal can still be finished by another click", async 
   await expect(task(page)).toContainText("The experiment is done.");
 });
 
+test("a crash after the traffic has ended does not finish the task", async ({ page, clock }) => {
+  await start(page, "first-ten-minutes");
+  await button(experiment(page), "Skip to the end").click();
+  await press(page, clock, "Crash", 1);
+  await playFor(clock, 20);
+  await expect(task(page)).toHaveText(MISSED);
+  await expect(experiment(page).getByText("The amber gap in the dots is an outage.")).toBeHidden();
+});
+
 test("an experiment keeps no rows for the toggles that it lacks", async ({ page }) => {
   await start(page, "acks-on-one-script");
   const rows = experiment(page).locator(".toggle-rows");

@@ -5,6 +5,7 @@ use std::ops::RangeInclusive;
 use highwater_core::kafka::ids::Millis;
 use highwater_core::kafka::message::Node;
 use highwater_core::scenario::Action;
+use highwater_core::sim::Instant;
 use highwater_diagram::part::Parts;
 use highwater_i18n::Text;
 use highwater_lab::controls::{Buttons, Controls};
@@ -73,18 +74,16 @@ impl Setup {
     /// The progress that follows `progress`, now that the cluster is at `session`. The caller pauses
     /// playback when [`Stage::Clicking`] ends.
     pub fn advance(&self, mut progress: TaskProgress, session: &Session) -> TaskProgress {
+        // Reset takes the clicks back.
+        let Some(first_click) = self.first_click(session) else {
+            return TaskProgress::default();
+        };
         if self.goals.is_empty() {
             progress.stage = self.stage_by_clicks(progress.stage, session);
             return progress;
         }
 
-        // Reset takes the clicks back.
-        let Some(first_click) = self.first_click(session) else {
-            return TaskProgress::default();
-        };
-        let now = session.playhead();
-        while now.at >= first_click
-            && let Some(goal) = self.goals.get(progress.goals_met)
+        while let Some(goal) = self.goals.get(progress.goals_met)
             && let Some(at) = met_by_playhead(goal, session, progress.met_at.max(first_click))
         {
             progress.goals_met += 1;
@@ -95,7 +94,7 @@ impl Setup {
         let is_playing_out = progress.stage == Stage::Clicking
             && session.is_live()
             && !session.has_flip()
-            && now.at < progress.met_at.plus(AFTER_CHANGE);
+            && session.playhead().at < progress.met_at.plus(AFTER_CHANGE);
         progress.stage = match self.goals.get(progress.goals_met) {
             _ if is_playing_out => Stage::Clicking,
             None => Stage::Done,
@@ -119,13 +118,14 @@ impl Setup {
         if session.scenario().steps.len() < self.solved_steps && session.is_sending() {
             return false;
         }
-        let Some(first_click) = self.first_click(session) else {
+        let end = last_send(session);
+        let Some(first_click) = self.first_click(session).filter(|at| *at <= end) else {
             return true;
         };
 
-        let mut from = first_click.max(session.playhead().at);
+        let mut from = first_click.max(session.playhead().at.min(end));
         for goal in &self.goals[progress.goals_met..] {
-            match first_met(goal, session, from..=session.live_end()) {
+            match first_met(goal, session, from..=end) {
                 Ok(at) => from = at,
                 // A flip reruns the clicks, so it is never too late for one.
                 Err(_) => return asked_setting(goal).is_none(),
@@ -135,8 +135,8 @@ impl Setup {
     }
 
     fn stage_by_clicks(&self, stage: Stage, session: &Session) -> Stage {
-        // Reset takes the clicks back.
-        if session.scenario().steps.len() < self.solved_steps {
+        let last_click = session.result().times.get(self.solved_steps - 1);
+        if last_click.is_none_or(|at| *at > last_send(session)) {
             return Stage::Clicking;
         }
 
@@ -181,16 +181,23 @@ pub fn asked_setting(goal: &Condition) -> Option<&str> {
     }
 }
 
+/// The time of the last send. Nothing later counts towards a task, because the charts that its
+/// result describes are empty without traffic.
+fn last_send(session: &Session) -> Millis {
+    let last = session.result().verdict.records.last();
+    last.map_or(Millis(0), |record| record.sent.at)
+}
+
 /// When `goal` was met, if it was by the playhead. Playback passes every moment, but a jump may have
 /// passed over the goal at any time since `from`.
 fn met_by_playhead(goal: &Condition, session: &Session, from: Millis) -> Option<Millis> {
-    let now = session.playhead();
+    let now = session.playhead().min(Instant::end_of(last_send(session)));
     if !session.playing()
         && let Ok(at) = first_met(goal, session, from..=now.at)
     {
         return Some(at);
     }
-    (goal.holds(session.result(), now) == Ok(true)).then_some(now.at)
+    (from <= now.at && goal.holds(session.result(), now) == Ok(true)).then_some(now.at)
 }
 
 /// The first of the times in `period`, a second apart, at which `goal` holds.

@@ -321,6 +321,33 @@ fn a_reader_who_clicks_too_little_is_sent_to_reset_when_the_traffic_ends() {
 }
 
 #[test]
+fn clicks_after_the_end_of_the_traffic_finish_no_task() {
+    let slug = "first-ten-minutes";
+    for setup in [setup_of(slug), &without_goals(slug)] {
+        let mut reader = Reader::new(setup, setup.session());
+        reader.apply(Command::Last);
+        reader.click("kill 1");
+        reader.play_to_end();
+
+        assert!(reader.holds("leader = 2"));
+        assert_eq!(reader.progress, TaskProgress::default());
+        assert!(reader.is_off_path());
+    }
+}
+
+#[test]
+fn a_flip_after_the_end_of_the_traffic_finishes_a_task_that_was_clicked_in_time() {
+    let setup = setup_of("acks-on-one-script");
+    let mut reader = Reader::new(setup, setup.session());
+    reader.follow("pause-fetch 2; kill 1");
+    reader.apply(Command::Last);
+    assert!(!reader.is_off_path());
+
+    reader.flip("acks=all");
+    assert_eq!(reader.progress.stage, Stage::Done);
+}
+
+#[test]
 fn skipping_to_the_end_of_a_solution_meets_the_goals_on_the_way() {
     for (slug, _) in ENDINGS {
         let setup = setup_of(slug);
