@@ -8,7 +8,7 @@ const SPEED = 8;
 const MISSED = "As it stands, this run does not reach the goal. Reset and try again";
 
 const experiment = (page: Page) => page.getByRole("region", { name: /^Experiment/ });
-const task = (page: Page) => experiment(page).getByRole("status").filter({ hasText: /^(Still to do|As it stands|The experiment is done)/ });
+const task = (page: Page) => experiment(page).getByRole("status").filter({ hasText: /^(Still to do|As it stands|This was a demonstration|The experiment is done)/ });
 
 async function scrollToExperiment(page: Page): Promise<Locator> {
   const section = experiment(page);
@@ -78,6 +78,26 @@ test("shutting every broker down does not finish the task of crashing one", asyn
   for (const broker of [1, 2, 3]) await press(page, clock, "Shut down", broker);
   await playFor(clock, 20);
   await expect(task(page)).toHaveText(MISSED);
+});
+
+test("Show me opens the result but is not saved, and the learner's own run after Reset is", async ({ page, clock }) => {
+  const saved = () => page.evaluate(() => localStorage.getItem("highwater.lessons"));
+  const playToEnd = async () => {
+    await experiment(page).getByLabel("Speed").selectOption(String(SPEED));
+    await playFor(clock, 25);
+  };
+  await start(page, "first-ten-minutes");
+  await button(experiment(page), "Show me").click();
+  await playToEnd();
+  await expect(task(page)).toContainText("does not count");
+  await expect(experiment(page).getByText("The amber gap in the dots is an outage.")).toBeInViewport();
+  expect(await saved()).not.toContain("experiment");
+
+  await button(experiment(page), "Reset").click();
+  await press(page, clock, "Crash", 1);
+  await playToEnd();
+  await expect(task(page)).toContainText("The experiment is done.");
+  expect(await saved()).toContain('"experiment":true');
 });
 
 test("a finished experiment stays finished after a reload, also if a later attempt was given up", async ({ page, clock }) => {

@@ -125,7 +125,7 @@ test("Play goes on after the end, and Reset starts the task over", async ({ page
 
   await button(section, "Reset").click();
   await expect(done).toBeHidden();
-  await expect(section.getByText("The experiment is done.")).toHaveCount(0);
+  await expect(section.getByText(/The experiment is done|does not count/)).toHaveCount(0);
 });
 
 test("crashing a follower does not end the task of crashing the leader, and a double click crashes it once", async ({ page, clock }) => {

@@ -28,7 +28,9 @@ pub struct TaskProgress {
     /// The number of goals that were met. Each counts once those before it do, and then stays met.
     pub goals_met: usize,
     /// When the last of them was met.
-    met_at: Millis,
+    pub met_at: Millis,
+    /// Whether the run began as the solution. It then does not count, whatever the reader adds.
+    pub is_shown: bool,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

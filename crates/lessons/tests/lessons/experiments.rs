@@ -359,6 +359,22 @@ fn skipping_to_the_end_of_a_solution_meets_the_goals_on_the_way() {
 }
 
 #[test]
+fn a_shown_solution_stays_shown_until_reset() {
+    let slug = "acks-on-one-script";
+    for setup in [setup_of(slug), &without_goals(slug)] {
+        let mut reader = Reader::new(setup, setup.solved_session());
+        reader.progress.is_shown = true;
+        reader.play_out();
+        reader.flip("acks=all");
+        assert_eq!(reader.progress.stage, Stage::Done);
+        assert!(reader.progress.is_shown);
+
+        let after_reset = setup.advance(reader.progress, &setup.session());
+        assert_eq!(after_reset, TaskProgress::default());
+    }
+}
+
+#[test]
 fn a_further_click_can_return_to_the_task() {
     let setup = setup_of("first-ten-minutes");
     for (detour, way_back) in [

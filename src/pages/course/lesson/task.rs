@@ -2,7 +2,7 @@
 
 use highwater_i18n::arg::either;
 use highwater_i18n::say;
-use highwater_lab::session::Session;
+use highwater_lab::session::{Command, Session};
 use highwater_lessons::experiment::{Setup, Stage, TaskProgress};
 use leptos::prelude::*;
 
@@ -33,7 +33,7 @@ pub struct Task {
 }
 
 impl Task {
-    /// The task of the lesson `slug`. It is saved in the reader's progress once it is done.
+    /// The task of the lesson `slug`. It is saved in the reader's progress once the reader has done it.
     pub fn new(slug: String, setup: Setup, goals: Vec<String>) -> Task {
         let saved = use_progress();
         let progress = RwSignal::new(TaskProgress::default());
@@ -43,7 +43,7 @@ impl Task {
         let is_restored = RwSignal::new(was_done);
         let is_done = Memo::new(move |_| is_restored.get() || stage.get() == Stage::Done);
         Effect::new(move || {
-            if stage.get() == Stage::Done {
+            if stage.get() == Stage::Done && !progress.get().is_shown {
                 saved.update(|saved| saved.finish_experiment(&slug));
             }
         });
@@ -92,9 +92,14 @@ impl Task {
         self.is_off_path.set(is_off_path);
     }
 
-    /// Begins a new attempt. Call it before replacing the run with the solution's.
-    pub fn restart(self) {
-        self.progress.set(TaskProgress::default());
+    /// Replaces the run of `lab` with the solution's, which does not count as doing the task.
+    pub fn show_solution(self, lab: Lab) {
+        self.progress.set(TaskProgress {
+            is_shown: true,
+            ..TaskProgress::default()
+        });
+        lab.reset_to(self.setup.read_value().solved_session());
+        lab.dispatch(Command::PlayPause);
     }
 }
 
@@ -102,9 +107,9 @@ impl Task {
 #[component]
 pub fn TaskStatus(task: Task) -> impl IntoView {
     let text = use_text();
-    let done = move || {
+    let done = move |words: String| {
         view! {
-            {say!(text, ExperimentDone)}" "
+            {words}" "
             <button type="button" class="link" on:click=|_| scroll::to_each(&[RESULT_SELECTOR])>
                 {say!(text, ExperimentRead)}<span aria-hidden="true">" ↓"</span>
             </button>
@@ -125,8 +130,11 @@ pub fn TaskStatus(task: Task) -> impl IntoView {
         let progress = task.progress.get();
         let goals = task.goals.read_value();
         match (progress.stage, goals.get(progress.goals_met)) {
-            (Stage::Done, _) => Some(done().into_any()),
-            _ if task.is_restored.get() => Some(done().into_any()),
+            (Stage::Done, _) if progress.is_shown => {
+                Some(done(say!(text, ExperimentShown)).into_any())
+            }
+            (Stage::Done, _) => Some(done(say!(text, ExperimentDone)).into_any()),
+            _ if task.is_restored.get() => Some(done(say!(text, ExperimentDone)).into_any()),
             _ if task.is_off_path.get() => Some(missed().into_any()),
             (_, Some(goal)) => Some(inline(&say!(text, ExperimentToDo, name = *goal)).into_any()),
             (Stage::Flipping, None) => {

@@ -2,7 +2,7 @@
 
 use highwater_i18n::say;
 use highwater_lab::controls::Controls;
-use highwater_lab::session::{Command, Session};
+use highwater_lab::session::Session;
 use highwater_lessons::experiment::Setup;
 use leptos::context::Provider;
 use leptos::prelude::*;
@@ -112,9 +112,7 @@ fn SolutionAndLabLink(task: Task) -> impl IntoView {
     let root = use_route().root();
 
     let show_solution = move |_| {
-        task.restart();
-        lab.reset_to(task.setup.read_value().solved_session());
-        lab.dispatch(Command::PlayPause);
+        task.show_solution(lab);
         // A figure has this button below its charts.
         scroll::to_each(&[".running .player", ".running > :first-child"]);
     };
