@@ -80,11 +80,45 @@ test.describe("with reduced motion", () => {
     await page.reload();
     await ready(page);
     await expectNoCredit();
+    // Neither a reload nor a new visit makes the rest of the solution the learner's own.
+    for (const reopen of [() => page.reload(), () => page.goto(`${page.url()}&utm_source=x`)]) {
+      while ((await status(page).textContent())?.includes("does not count")) await button(page, "Undo").click();
+      await reopen();
+      await ready(page);
+      await expectNoCredit();
+    }
 
     await button(page, "Reset").click();
     for (const name of ["Broker 2", "Broker 3"]) await button(page.getByRole("group", { name, exact: true }), "Stall").click();
     await send.click();
     await expect(status(page)).toHaveText("Solved!");
+  });
+
+  for (const method of ["setItem", "getItem"] as const) {
+    test(`the learner's own win stays a win after a reload, although ${method} throws`, async ({ page }) => {
+      await page.addInitScript((method) => {
+        Storage.prototype[method] = () => {
+          throw new DOMException("refused");
+        };
+      }, method);
+      await open(page, "lessons/en/shrink-the-isr/");
+      for (const name of ["Broker 2", "Broker 3"]) await button(page.getByRole("group", { name, exact: true }), "Stall").click();
+      await button(page, "Send a record").click();
+      await expect(status(page)).toHaveText("Solved!");
+      await page.reload();
+      await ready(page);
+      await expect(status(page)).toHaveText("Solved!");
+    });
+  }
+
+  test("a solution from a link does not count, also after Undo and a reload", async ({ page }) => {
+    await open(page, "lessons/en/shrink-the-isr/?do=pause-fetch+2&do=pause-fetch+3&do=produce");
+    await expect(status(page)).toContainText("does not count");
+    await button(page, "Undo").click();
+    await page.reload();
+    await ready(page);
+    await button(page, "Send a record").click();
+    await expect(status(page)).toContainText("does not count");
   });
 
   test('"none of them" is a choice, and an untouched question is not answered', async ({ page }) => {

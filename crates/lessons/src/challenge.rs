@@ -41,9 +41,17 @@ pub struct Attempt {
     pub settings: Vec<(String, String)>,
     /// Actions in order.
     pub moves: Vec<String>,
+    /// Whether it began as a solution that the learner did not make. It then does not count.
+    pub is_shown: bool,
 }
 
 impl Attempt {
+    /// Applies `change`. An attempt that has nothing left is the learner's own again.
+    pub fn edit(&mut self, change: impl FnOnce(&mut Attempt)) {
+        change(self);
+        self.is_shown &= !self.settings.is_empty() || !self.moves.is_empty();
+    }
+
     pub fn set(&mut self, name: &str, value: &str) {
         self.settings.retain(|(other, _)| other != name);
         self.settings.push((name.to_owned(), value.to_owned()));
@@ -61,6 +69,9 @@ impl Attempt {
             query.push(if query.is_empty() { '?' } else { '&' });
             encode(&mut query, &format!("{name}={value}"));
         }
+        if self.is_shown {
+            query += "&shown=1";
+        }
         query
     }
 }
@@ -75,6 +86,7 @@ impl Rules {
             match parameter.name.as_str() {
                 "embed" | "theme" | "lang" => {}
                 name if is_tracking(name) => {}
+                "shown" => next.is_shown = true,
                 "do" => next.moves.push(parameter.value),
                 name => next.set(name, &parameter.value),
             }

@@ -97,7 +97,7 @@ pub fn ChallengePage(challenge: Challenge) -> impl IntoView {
                             {say!(text, ChallengeNeedsApp)}
                         </p>
                     </div>
-                    <div class="question" class:challenge-solved=move || game.is_solved() && game.counts.get()>
+                    <div class="question" class:challenge-solved=move || game.is_solved() && game.counts()>
                         <Goals game />
                         <AttemptReport game>
                             <Show when=move || solved.get()>

@@ -59,6 +59,7 @@ fn attempt(example: &Spanned<Example>) -> Attempt {
     Attempt {
         settings: settings.clone().into_iter().collect(),
         moves: moves.clone(),
+        is_shown: false,
     }
 }
 

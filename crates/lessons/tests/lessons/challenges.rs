@@ -45,6 +45,25 @@ fn a_solution_that_the_author_did_not_list_passes() {
 }
 
 #[test]
+fn a_shown_solution_stays_shown_in_its_link_until_nothing_of_it_is_left() {
+    for challenge in &COURSE.challenges {
+        let mut attempt = challenge.solutions[0].clone();
+        attempt.is_shown = true;
+
+        while !attempt.to_query().is_empty() {
+            let (reopened, errors) = challenge.rules.read_attempt(&attempt.to_query());
+            assert!(reopened.is_shown && errors.is_empty(), "{attempt:?}");
+            attempt.edit(|attempt| {
+                if attempt.moves.pop().is_none() {
+                    attempt.settings.clear();
+                }
+            });
+        }
+        assert_eq!(attempt, Attempt::default());
+    }
+}
+
+#[test]
 fn repeating_any_action_up_to_the_limit_gives_a_complete_run() {
     for challenge in &COURSE.challenges {
         for action in &challenge.rules.actions {

@@ -53,7 +53,7 @@ pub fn AttemptReport(game: Game, children: Children) -> impl IntoView {
         // A goal without a shortfall is met.
         match goals.iter().filter(|goal| goal.is_none()).count() {
             _ if game.is_playing_move.get() => say!(text, QuestionPlaying),
-            n if n == goals.len() && game.counts.get() => say!(text, ChallengeSolved),
+            n if n == goals.len() && game.counts() => say!(text, ChallengeSolved),
             n if n == goals.len() => say!(text, ChallengeShown),
             n if game.was_solved.get() && game.is_done() => {
                 say!(text, ChallengeChanged, n = n, all = goals.len())

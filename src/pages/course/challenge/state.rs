@@ -10,13 +10,16 @@ use highwater_lessons::clip::MAX_OUTCOME_PLAYBACK_MS;
 use highwater_lessons::content::Challenge;
 use highwater_lessons::query::Mismatch;
 use leptos::prelude::*;
-use wasm_bindgen::JsValue;
 
-use crate::browser::root;
 use crate::browser::root::prefers_reduced_motion;
+use crate::browser::{history, root};
 use crate::i18n::use_text;
 use crate::pages::course::progress::{SavedProgress, use_progress};
 use crate::store::Lab;
+
+/// The state of a history entry whose address this page wrote. It tells a reload from a link, even
+/// where the progress cannot be saved.
+const EDITED_STATE: &str = "edited";
 
 /// For each goal, why it is not met, or `None` if it is.
 type GoalResults = Vec<Option<Shortfall>>;
@@ -33,9 +36,6 @@ pub struct Game {
     /// Whether the current moves have solved the challenge. The reader may have changed a setting
     /// since, as an explanation invites.
     pub was_solved: Signal<bool>,
-    /// Whether the attempt is the learner's own. A solution that was shown, or that a link brought
-    /// to an unsolved challenge, is not. Neither is any edit of it, until the learner starts over.
-    pub counts: RwSignal<bool>,
     /// The missed goal that the picture is about, by index, and the moment that decides it.
     pub decided: Memo<Option<(usize, Instant)>>,
     /// Whether the latest move or the solution is still playing. It turns false early if the
@@ -88,7 +88,6 @@ impl Game {
 
         let game = Game {
             was_solved: Signal::derive(move || solving_moves.read().is_some()),
-            counts: RwSignal::new(false),
             challenge,
             attempt: current,
             lab,
@@ -99,8 +98,10 @@ impl Game {
             progress: use_progress(),
         };
         game.simulate_attempt(attempt);
-        let is_own = untrack(|| game.is_done() || !game.is_solved());
-        game.counts.set(is_own);
+        // A solution that a link brings to an unsolved challenge counts as shown.
+        if untrack(|| game.is_solved() && !game.is_done()) && history::state().is_none() {
+            current.write().is_shown = true;
+        }
 
         Effect::new(move || {
             let won = || game.is_solved() && at_end.read().iter().all(Option::is_none);
@@ -113,6 +114,11 @@ impl Game {
 
     pub fn is_solved(self) -> bool {
         self.goals.read().iter().all(Option::is_none)
+    }
+
+    /// Whether the attempt is the learner's own. Reactive.
+    pub fn counts(self) -> bool {
+        !self.attempt.read().is_shown
     }
 
     /// Whether the saved progress has the challenge as solved. Reactive.
@@ -133,10 +139,7 @@ impl Game {
     /// counts and meets every goal.
     pub fn edit_attempt(self, change: impl FnOnce(&mut Attempt)) {
         let mut attempt = self.attempt.get_untracked();
-        change(&mut attempt);
-        if attempt == Attempt::default() {
-            self.counts.set(true);
-        }
+        attempt.edit(change);
         self.simulate_and_update_url(attempt);
 
         let met = self
@@ -144,7 +147,7 @@ impl Game {
             .read_value()
             .rules
             .grade(&self.lab.run.get_untracked());
-        if self.counts.get_untracked() && !met.contains(&false) {
+        if untrack(|| self.counts()) && !met.contains(&false) {
             self.progress
                 .update(|progress| progress.finish(&self.challenge.read_value().entry.slug));
         }
@@ -159,10 +162,10 @@ impl Game {
 
     /// Plays the reference solution, which does not count as solving the challenge.
     pub fn show_solution(self) {
-        let (solution, _) = self
+        let (mut solution, _) = self
             .challenge
             .with_value(|challenge| challenge.rules.read_attempt(&challenge.solution));
-        self.counts.set(false);
+        solution.is_shown = true;
         self.simulate_and_update_url(solution);
 
         let move_count = self.attempt.read_untracked().moves.len();
@@ -202,10 +205,7 @@ impl Game {
         self.errors.set(Vec::new());
         self.simulate_attempt(attempt);
         if root::attribute("data-embed").is_none() {
-            // If the browser refuses, only the address bar is out of date.
-            let _ = window().history().and_then(|history| {
-                history.replace_state_with_url(&JsValue::NULL, "", Some(&self.url()))
-            });
+            history::write(Some(EDITED_STATE), Some(&self.url()), false);
         }
     }
 
