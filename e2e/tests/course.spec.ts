@@ -511,7 +511,7 @@ test("two tabs share their progress", async ({ page, context }) => {
   await submit(other);
   await button(stale, "Show me").click();
   for (const link of await other.getByRole("list", { name: "Steps" }).getByRole("link").all()) await link.click();
-  await expect(page.locator(".course-core")).toContainText("Done · 1 of 2 right");
+  await expect(page.locator(".course-core")).toContainText("1 of 2 right Left to try: 1 question and the experiment");
 });
 
 test("an order that was entered before the app arrived is kept, also if its rows were permuted", async ({ page }) => {

@@ -40,6 +40,16 @@ test.describe("with reduced motion", () => {
     await expect(page.getByRole("link", { name: /^Step 4 of 13/ })).toHaveAttribute("aria-current", "step");
   });
 
+  test("a lesson whose steps were only opened is not called done, and its card says what is left", async ({ page }) => {
+    await open(page, FIRST);
+    for (const link of await steps(page).all()) await link.click();
+    await open(page, "lessons/en/");
+
+    const card = page.getByRole("listitem").filter({ hasText: "Kafka replication in ten minutes" }).last();
+    await expect(card).toContainText("Left to try: 4 questions and the experiment");
+    await expect(card).not.toContainText("Done");
+  });
+
   for (const slug of ["first-ten-minutes", "interview", "no-quorum-no-election"]) {
     test(`"Back to your score" shows the score of ${slug}, and so does the browser's Back @phone`, async ({ page }) => {
       const score = page.getByRole("heading", { name: /^Your score/ });

@@ -51,6 +51,7 @@ pub struct Entry {
     pub core: bool,
     /// The questions that count towards the score. Empty for a challenge.
     pub questions: Vec<QuestionSolution>,
+    pub has_experiment: bool,
 }
 
 /// A question's wording and correct answer. Used to grade saved answers and to list the questions

@@ -4,6 +4,7 @@
 //! The data stays untyped JSON so that one damaged or unknown field never costs the reader the
 //! rest.
 
+use highwater_i18n::{Text, arg, say};
 use highwater_lab::question::{Question, Response};
 use serde_json::{Map, Value};
 
@@ -88,10 +89,24 @@ impl Progress {
             .count()
     }
 
-    /// Whether the reader has answered any of a lesson's scored questions.
-    pub fn has_answered(&self, entry: &Entry) -> bool {
-        let mut questions = entry.questions.iter();
-        questions.any(|solution| self.grade(&entry.slug, solution) != Grade::Unanswered)
+    /// The number of a lesson's scored questions that the reader has not answered.
+    pub fn unanswered(&self, entry: &Entry) -> usize {
+        let questions = entry.questions.iter();
+        questions
+            .filter(|solution| self.grade(&entry.slug, solution) == Grade::Unanswered)
+            .count()
+    }
+
+    /// Names the unanswered questions of a lesson, and its experiment if that is not done.
+    pub fn left_to_try(&self, entry: &Entry, text: &Text) -> Option<String> {
+        let mut parts = Vec::new();
+        if let n @ 1.. = self.unanswered(entry) {
+            parts.push(say!(text, CourseLeftQuestions, n));
+        }
+        if entry.has_experiment && !self.is_experiment_done(&entry.slug) {
+            parts.push(say!(text, CourseLeftExperiment));
+        }
+        (!parts.is_empty()).then(|| say!(text, CourseLeft, list = arg::list(text, parts)))
     }
 
     /// Returns the questions that the reader missed or skipped. A question that the reader has not

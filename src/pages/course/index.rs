@@ -166,24 +166,33 @@ fn RecapLink(scope: RecapScope) -> impl IntoView {
     }
 }
 
-/// Shows a check mark once the lesson or challenge is completed, with the score if the reader has
-/// answered a question.
+/// Shows the score and what is left, once every step of a lesson was opened or a challenge is
+/// solved. The check mark waits until every question is answered.
 #[component]
 pub fn DoneBadge(entry: Entry) -> impl IntoView {
     let text = use_text();
     let progress = use_progress();
     move || {
         let progress = progress.with(Clone::clone);
+        if !progress.is_done(&entry.slug) {
+            return None;
+        }
+
         let n = progress.score(&entry);
         let all = entry.questions.len();
-        let is_scored = progress.has_answered(&entry);
-        let score = is_scored.then(|| format!(" · {}", say!(text, CourseScore, n = n, all = all)));
-        progress.is_done(&entry.slug).then(|| {
-            view! {
-                <b class="course-done" class:course-missed={is_scored && n < all}>
-                    "✓ "{say!(text, CourseDone)}{score}
-                </b>
-            }
+        let unanswered = progress.unanswered(&entry);
+        let done = (unanswered == 0).then(|| format!("✓ {}", say!(text, CourseDone)));
+        let score = (unanswered < all).then(|| say!(text, CourseScore, n, all));
+        let result = done
+            .into_iter()
+            .chain(score)
+            .collect::<Vec<_>>()
+            .join(" · ");
+
+        let left = progress.left_to_try(&entry, text);
+        Some(view! {
+            <b class="course-done" class:course-missed={n < all}>{result}</b>" "
+            <b class="course-left">{left}</b>
         })
     }
 }

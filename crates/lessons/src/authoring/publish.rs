@@ -159,6 +159,7 @@ impl Course {
             steps: steps.len(),
             core: row.core,
             questions,
+            has_experiment: prose.experiment.is_some(),
         })
     }
 

@@ -60,11 +60,11 @@ fn wrong_revealed_and_skipped_questions_are_offered_again() {
     progress.visit(entry, 3);
     progress.respond(slug, 3, Some(&Response::Revealed));
     assert_eq!(progress.grade(slug, &entry.questions[2]), Grade::Unanswered);
-    assert!(!progress.has_answered(entry));
+    assert_eq!(progress.unanswered(entry), entry.questions.len());
 
     progress.respond(slug, 1, Some(&Response::Picked(vec![0])));
     progress.respond(slug, 2, Some(&Response::Picked(vec![0])));
-    assert!(progress.has_answered(entry));
+    assert_eq!(progress.unanswered(entry), entry.questions.len() - 2);
     progress.visit(entry, 4);
     assert_eq!((progress.score(entry), due(&progress)), (1, vec![2, 3, 4]));
     progress.respond(slug, 2, Some(&Response::Picked(vec![2, 0, 1])));

@@ -2,6 +2,7 @@
 
 use std::fs;
 
+use highwater_i18n::Text;
 use highwater_lab::question::Response;
 use highwater_lessons::content::Entry;
 use highwater_lessons::progress::{Grade, Progress, STORAGE_KEY};
@@ -37,6 +38,29 @@ fn a_lesson_is_done_once_every_step_was_opened_in_any_order() {
         progress.visit(entry, step);
     }
     assert!(progress.is_done(FIRST));
+}
+
+#[test]
+fn a_lesson_whose_steps_were_only_opened_says_what_is_left() {
+    let entry = &lesson(FIRST).entry;
+    let left = |progress: &Progress| progress.left_to_try(entry, &Text::english());
+    let mut progress = Progress::default();
+    (1..=entry.steps).for_each(|step| progress.visit(entry, step));
+    assert_eq!(
+        left(&progress).unwrap(),
+        "Left to try: 4 questions and the experiment"
+    );
+
+    progress.finish_experiment(FIRST);
+    let (last, earlier) = entry.questions.split_last().unwrap();
+    for solution in earlier {
+        progress.respond(FIRST, solution.step, Some(&Response::Picked(vec![0])));
+    }
+    progress.respond(FIRST, last.step, Some(&Response::Revealed));
+    assert_eq!(left(&progress).unwrap(), "Left to try: 1 question");
+
+    progress.respond(FIRST, last.step, Some(&Response::Picked(vec![0])));
+    assert_eq!(left(&progress), None);
 }
 
 #[test]
