@@ -40,6 +40,25 @@ test.describe("with reduced motion", () => {
     await expect(page.getByRole("link", { name: /^Step 4 of 13/ })).toHaveAttribute("aria-current", "step");
   });
 
+  test("the front page's link opens the first lesson where the learner is", async ({ page }) => {
+    const expectLinkToOpen = async (step: number) => {
+      await open(page, "");
+      await page.getByRole("link", { name: "Learn it in ten minutes" }).click();
+      await expect(page).toHaveURL(step === 1 ? /minutes\/$/ : new RegExp(`\\?step=${step}$`));
+      await ready(page);
+      await expect(steps(page).nth(step - 1)).toHaveAttribute("aria-current", "step");
+    };
+    await expectLinkToOpen(1);
+    await steps(page).nth(6).click();
+    await expectLinkToOpen(7);
+
+    // A finished lesson, and one whose progress is damaged, start over.
+    for (const link of await steps(page).all()) await link.click();
+    await expectLinkToOpen(1);
+    await page.evaluate(() => localStorage.setItem("highwater.lessons", "{"));
+    await expectLinkToOpen(1);
+  });
+
   test("a lesson whose steps were only opened is not called done, and its card says what is left", async ({ page }) => {
     await open(page, FIRST);
     for (const link of await steps(page).all()) await link.click();

@@ -6,6 +6,25 @@
   // An engine without this property reports unscaled rectangles under CSS `zoom`, which misplaces the playhead and the tooltips.
   root.toggleAttribute("data-zoom", "currentCSSZoom" in root);
 
+  /**
+   * The query of the step that was opened last, unless the lesson is finished. `crates/lessons/src/progress.rs` has the format.
+   * @param {string} slug
+   * @returns {string}
+   */
+  function resumeQuery(slug) {
+    try {
+      const { seen, done } = JSON.parse(localStorage.getItem("highwater.lessons") ?? "")[slug];
+      return done !== true && seen.at(-1) > 1 ? `?step=${seen.at(-1)}` : "";
+    } catch {
+      return ""; // The lesson is not started, or storage is blocked.
+    }
+  }
+
+  // This runs before the first paint, so that the first step never flashes.
+  if (location.search === "?resume") {
+    history.replaceState(history.state, "", location.pathname + resumeQuery(root.dataset.page.slice("lessons/".length)) + location.hash);
+  }
+
   if (!document.adoptedStyleSheets) return;
   const query = new URLSearchParams(location.search.replace(/&(amp;)+/g, "&").toLowerCase());
   const [, kind, only] = /^(step|question)-(\d+)/.exec(query.get("only") ?? "") ?? [];

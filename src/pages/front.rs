@@ -88,7 +88,9 @@ fn FrontLayout(attempt: Attempt) -> impl IntoView {
     let player = Player::new(run);
     let playhead = Memo::new(move |_| Some(stage.get()?.time(player.frame.get())));
 
+    // `src/boot/lesson.js` finds the learner's step, which keeps the progress out of this binary.
     let first_lesson = Route::Lesson("first-ten-minutes".to_owned());
+    let lesson_href = Route::Front.href(&first_lesson, locale) + "?resume";
     view! {
         <main id="main" class="front" tabindex="-1">
             <div class="front-screen">
@@ -101,9 +103,7 @@ fn FrontLayout(attempt: Attempt) -> impl IntoView {
                         <Toggles attempt />
                     </div>
                     <p class="front-actions">
-                        <a class="btn main" href=Route::Front.href(&first_lesson, locale)>
-                            {say!(text, FrontLearn)}
-                        </a>
+                        <a class="btn main" href=lesson_href>{say!(text, FrontLearn)}</a>
                         <a href=Route::Front.running_cluster_href(locale)>{say!(text, FrontRunning)}</a>
                     </p>
                 </div>
