@@ -39,6 +39,7 @@ pub enum Limit {
 
 /// A point in a run: a millisecond, and a position among the events of that millisecond.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[cfg_attr(feature = "json", derive(serde::Serialize, serde::Deserialize))]
 pub struct Instant {
     /// The time since the start of the run.
     pub at: Millis,

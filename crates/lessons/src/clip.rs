@@ -2,7 +2,6 @@
 
 use std::sync::LazyLock;
 
-use highwater_core::kafka::ids::Millis;
 use highwater_core::scenario::Script;
 use highwater_core::sim::Instant;
 use highwater_diagram::part::{FigurePart, Mask, Parts};
@@ -33,25 +32,6 @@ pub enum View {
     Inspector,
 }
 
-/// A serializable [`Instant`].
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Cue(u64, u32);
-
-impl From<Instant> for Cue {
-    fn from(instant: Instant) -> Cue {
-        Cue(instant.at.0, instant.position)
-    }
-}
-
-impl From<Cue> for Instant {
-    fn from(Cue(at, position): Cue) -> Instant {
-        Instant {
-            at: Millis(at),
-            position,
-        }
-    }
-}
-
 /// The time range of a run that a lesson step plays, and the views that show it.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct LessonClip {
@@ -59,15 +39,15 @@ pub struct LessonClip {
     pub scripts: Vec<String>,
     /// The instant at which the timelines view starts. Used only if the timelines view is the main
     /// view.
-    pub from: Option<Cue>,
+    pub from: Option<Instant>,
     /// The instant at which playback waits for the reader. In a step without playback it equals
     /// `outcome` and `end`.
-    pub pause: Cue,
+    pub pause: Instant,
     /// The instant that the step is about, where playback stops.
-    pub outcome: Cue,
+    pub outcome: Instant,
     /// The last instant that the reader can play to. Until the reader answers or starts playback,
     /// the limit is `pause`.
-    pub end: Cue,
+    pub end: Instant,
     /// The lanes under the cluster.
     pub lanes: Option<StepLanes>,
     /// The highlighted record.
@@ -109,7 +89,7 @@ impl LessonClip {
 
     /// Lets the reader play up to `end`, and starts playback from `pause` to `outcome`.
     pub fn play_outcome(&self, session: &mut Session) {
-        self.play_from(self.pause.into(), session);
+        self.play_from(self.pause, session);
     }
 
     /// Where a replay begins. A comparison that opens as a still picture plays from the start of
@@ -123,9 +103,9 @@ impl LessonClip {
         let start = if is_still_comparison {
             Instant::default()
         } else {
-            self.pause.into()
+            self.pause
         };
-        (self.is_animated() && start < self.outcome.into()).then_some(start)
+        (self.is_animated() && start < self.outcome).then_some(start)
     }
 
     pub fn replay(&self, session: &mut Session) {
@@ -135,10 +115,10 @@ impl LessonClip {
     }
 
     fn play_from(&self, start: Instant, session: &mut Session) {
-        session.set_until(Some(self.end.into()));
+        session.set_until(Some(self.end));
         session.apply(Command::Play {
             from: Some(start),
-            to: Some(self.outcome.into()),
+            to: Some(self.outcome),
         });
         if !self.plays_by_event {
             session.speed_up_to_fit(MAX_OUTCOME_PLAYBACK_MS);
@@ -157,7 +137,7 @@ impl LessonClip {
             && let Some(from) = self.from
         {
             session.set_window(Window {
-                from: Instant::from(from).at,
+                from: from.at,
                 to: None,
             });
         }
@@ -168,8 +148,8 @@ impl LessonClip {
             (self.pause, self.pause)
         };
         session.apply(Command::PlayByEvent(self.plays_by_event));
-        session.set_until(Some(limit.into()));
-        session.apply(Command::Seek(playhead.into()));
+        session.set_until(Some(limit));
+        session.apply(Command::Seek(playhead));
         session
     }
 
@@ -192,7 +172,7 @@ impl LessonClip {
             .as_ref()
             .and_then(|own| own.moments[..own.lead_up].last());
 
-        if is_asking && last_premise.is_some_and(|moment| now < moment.instant()) {
+        if is_asking && last_premise.is_some_and(|moment| now < moment.at) {
             self.parts
                 .without(self.spoilers.iter().copied())
                 .with_masks(&self.lead_up_masks)
@@ -227,7 +207,7 @@ impl LessonClip {
             self.scripts.first().cloned().unwrap_or_default(),
         ));
         session.apply(Command::Select(self.record));
-        session.apply(Command::Seek(self.pause.into()));
+        session.apply(Command::Seek(self.pause));
         session
     }
 }

@@ -7,8 +7,6 @@ use highwater_core::sim::Instant;
 use highwater_diagram::side::Side;
 use serde::{Deserialize, Serialize};
 
-use crate::clip::Cue;
-
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Emphasis {
     Plain,
@@ -31,33 +29,31 @@ pub struct DecisionLine {
 pub struct Place {
     pub side: Side,
     /// The broker that decides. `None` for the controller.
-    pub broker: Option<u32>,
+    pub broker: Option<BrokerId>,
     /// The index of its sentence in the walkthrough. `None` if the step or its answer names it.
     pub sentence: Option<usize>,
     /// Whether it stays hidden until the reader has answered.
     pub is_answer: bool,
     /// The instant of its event.
-    pub from: Cue,
+    pub from: Instant,
     /// The instant at which the picture rests with it.
-    pub moment: Cue,
+    pub moment: Instant,
 }
 
 impl Place {
     pub fn node(self) -> Node {
-        self.broker
-            .map_or(Node::Controller, |id| Node::Broker(BrokerId(id)))
+        self.broker.map_or(Node::Controller, Node::Broker)
     }
 
     /// A line is shown from its event until its moment, unless another `sentence` is marked.
     fn is_shown(self, sentence: Option<usize>, playhead: Instant) -> bool {
-        let moment = Instant::from(self.moment);
         // The lanes move the playhead by whole ms.
-        let is_current = Instant::from(self.from) <= playhead && playhead.at <= moment.at;
+        let is_current = self.from <= playhead && playhead.at <= self.moment.at;
 
         match (self.sentence, sentence) {
             (Some(own), Some(marked)) => own == marked && is_current,
             // With no sentence marked, a sentence's line appears only at its exact moment.
-            (Some(_), None) => playhead == moment,
+            (Some(_), None) => playhead == self.moment,
             // A marked sentence hides the step's own line, but not that of the answer.
             (None, Some(_)) => self.is_answer && is_current,
             (None, None) => is_current,

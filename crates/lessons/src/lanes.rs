@@ -11,13 +11,11 @@ use highwater_i18n::Text;
 use highwater_lab::session::{Session, views};
 use serde::{Deserialize, Serialize};
 
-use crate::clip::Cue;
-
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct StepLanes {
     pub lanes: Lanes,
     /// The last instant that the finished lanes show.
-    pub end: Cue,
+    pub end: Instant,
 }
 
 impl StepLanes {
@@ -31,7 +29,7 @@ impl StepLanes {
 
     /// Builds the timeline of each run, without the events from `until` on.
     pub fn timelines(&self, session: &Session, until: Instant) -> Vec<Arc<Timeline>> {
-        let until = until.min(self.end.into());
+        let until = until.min(self.end);
         let runs = session.runs();
         runs.map(|result| result.timeline(Some(until).filter(|until| *until < result.end())))
             .map(Arc::new)
@@ -55,7 +53,7 @@ impl StepLanes {
 
     /// Builds the lanes as they are once the step has played.
     pub fn finished(&self, session: &Session, text: &Text) -> Charts {
-        let end = Instant::from(self.end);
+        let end = self.end;
         self.charts(session, &self.timelines(session, end), end.at, text)
     }
 }

@@ -11,8 +11,6 @@ use highwater_diagram::part::Parts;
 use highwater_diagram::side::Side;
 use serde::{Deserialize, Serialize};
 
-use crate::clip::Cue;
-
 pub use cursor::{Cursor, MESSAGE_TRAVEL_MS, Phase};
 pub use message::SubjectMessage;
 #[cfg(not(target_arch = "wasm32"))]
@@ -25,7 +23,7 @@ pub const MAX_SENTENCES: usize = 5;
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Walkthrough {
     /// The instant shown before the first sentence.
-    pub opening: Cue,
+    pub opening: Instant,
     /// One for each sentence, in order; at least one.
     pub moments: Vec<Moment>,
     /// The number of sentences that lead up to the step's question.
@@ -49,7 +47,7 @@ impl Walkthrough {
 /// The instant that a sentence describes, and what it is about.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Moment {
-    pub at: Cue,
+    pub at: Instant,
     /// The subject's run. `None` if the sentence is about all runs of the step.
     pub side: Option<Side>,
     pub subject: Subject,
@@ -69,9 +67,9 @@ pub enum Item {
     Producer,
     Consumer,
     Controller,
-    Broker(u32),
+    Broker(BrokerId),
     /// A record by its number, and the broker whose copy is meant. Without one, it is every copy.
-    Record(u64, Option<u32>),
+    Record(u64, Option<BrokerId>),
 }
 
 impl Item {
@@ -80,7 +78,7 @@ impl Item {
             Item::Producer => Some(Node::Producer),
             Item::Consumer => Some(Node::Consumer),
             Item::Controller => Some(Node::Controller),
-            Item::Broker(id) => Some(Node::Broker(BrokerId(id))),
+            Item::Broker(id) => Some(Node::Broker(id)),
             Item::Record(..) => None,
         }
     }
@@ -90,7 +88,7 @@ impl Item {
         let Item::Record(number, broker) = self else {
             return None;
         };
-        let is_meant = broker.is_none_or(|id| node == Node::Broker(BrokerId(id)));
+        let is_meant = broker.is_none_or(|id| node == Node::Broker(id));
         is_meant.then_some(number)
     }
 
@@ -108,10 +106,6 @@ impl Item {
 }
 
 impl Moment {
-    pub fn instant(&self) -> Instant {
-        self.at.into()
-    }
-
     /// Whether the subject is in the step's run `side`.
     pub fn is_in(&self, side: Side) -> bool {
         self.side.is_none_or(|own| own == side)

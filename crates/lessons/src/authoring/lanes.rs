@@ -65,10 +65,7 @@ pub fn resolve(
         incidents,
         range: (from.at.0, end.at.0),
     };
-    Some(StepLanes {
-        lanes,
-        end: end.into(),
-    })
+    Some(StepLanes { lanes, end })
 }
 
 /// The instant in each run that has it. Reports an error if none does.

@@ -105,7 +105,7 @@ fn later_exchanges(
         let previous = walkthrough.moments[..index]
             .last()
             .map_or(walkthrough.opening, |moment| moment.at);
-        let after = run.after(request.sent_event).max(previous.into());
+        let after = run.after(request.sent_event).max(previous);
 
         let response = response_to(run, request).filter(|response| response.arrived_at.is_some());
         let exchange = Exchange {
@@ -114,7 +114,7 @@ fn later_exchanges(
         };
         Some(LaterExchange {
             side,
-            after: after.into(),
+            after,
             exchange,
         })
     };

@@ -1,6 +1,5 @@
 //! The timelines of a step as a standalone SVG file.
 
-use highwater_core::sim::Instant;
 use highwater_diagram::file::SvgFile;
 use highwater_diagram::picture::{self, Highlight};
 use highwater_diagram::steps::Steps;
@@ -27,7 +26,7 @@ pub fn step_picture(lesson: &Lesson, index: usize, text: &Text, lab: &str) -> St
         Some(_) => step.clip.pause,
         None => step.clip.outcome,
     };
-    let until = Some(Instant::from(shown)).filter(|shown| *shown < result.end());
+    let until = Some(shown).filter(|shown| *shown < result.end());
 
     let timeline = result.timeline(until);
     let source = Source {

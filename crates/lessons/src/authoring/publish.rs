@@ -401,7 +401,7 @@ fn settings_caption(result: &RunResult, text: &Text) -> Option<String> {
 fn hw_choices(step: &Step, key: &AnswerKey, result: &RunResult) -> Vec<u64> {
     let leader = result
         .run
-        .at(step.clip.pause.into())
+        .at(step.clip.pause)
         .cluster()
         .controller
         .partition

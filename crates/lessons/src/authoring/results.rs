@@ -1,6 +1,6 @@
 //! The two lines under a comparison. They answer the same question, one for each run.
 
-use highwater_core::sim::{Instant, RecordVerdict};
+use highwater_core::sim::RecordVerdict;
 use highwater_diagram::side::Side;
 use highwater_diagram::with_non_breaking_durations;
 use highwater_i18n::answer::{Part, format_part};
@@ -59,9 +59,7 @@ pub fn lines(
         .map(|part| runs.map(|run| availability(run, *part, text)));
     let lines = data.into_iter().chain(waits).find(|[a, b]| a != b)?;
 
-    let has_ended = runs
-        .iter()
-        .all(|run| run.end() <= Instant::from(clip.outcome));
+    let has_ended = runs.iter().all(|run| run.end() <= clip.outcome);
     if has_ended {
         Some(lines)
     } else {

@@ -5,7 +5,6 @@ use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 
 use highwater_core::scenario::names;
-use highwater_core::sim::Instant;
 
 use super::annotation::AnnotationKind;
 use super::claim::{self, Runs};
@@ -178,15 +177,12 @@ fn add_shared_lanes(
         .iter()
         .map(|value| &*runs[value.run_name()])
         .collect();
-    let latest = values
-        .iter()
-        .map(|value| Instant::from(value.step.clip.outcome))
-        .max()?;
+    let latest = values.iter().map(|value| value.step.clip.outcome).max()?;
     let shared = lanes::resolve(written, &results, (latest, latest), source)?;
 
     for value in values {
         let clip = &mut value.step.clip;
-        clip.end = Instant::from(clip.end).max(shared.end.into()).into();
+        clip.end = clip.end.max(shared.end);
         clip.lanes = Some(shared.clone());
     }
     Some(())

@@ -108,10 +108,12 @@ impl Step {
     /// Whether the reader can play this step past the instant at which the step `later` takes the
     /// same run up again.
     pub fn runs_into(&self, later: &Step) -> bool {
-        let [pause, end, opening] =
-            [self.clip.pause, self.clip.end, later.clip.pause].map(Instant::from);
+        let opening = later.clip.pause;
         let plays = later.clip.pause != later.clip.outcome;
-        plays && self.show.contains(&later.show[0]) && pause < opening && opening < end
+        plays
+            && self.show.contains(&later.show[0])
+            && self.clip.pause < opening
+            && opening < self.clip.end
     }
 }
 
@@ -197,7 +199,7 @@ impl ClipBuilder<'_> {
         let narrated_outcome = walkthrough
             .as_ref()
             .filter(|own| own.tells_outcome())
-            .and_then(|own| Some(own.moments.last()?.instant()));
+            .and_then(|own| Some(own.moments.last()?.at));
         let Playback {
             pause,
             outcome,
@@ -211,15 +213,15 @@ impl ClipBuilder<'_> {
             lanes::resolve(lanes, results, (pause, outcome), source)
         });
         if let Some(lanes) = &lanes {
-            end = end.max(lanes.end.into());
+            end = end.max(lanes.end);
         }
 
         LessonClip {
             scripts: results.iter().map(|run| run.script.to_string()).collect(),
-            from: self.from.map(Into::into),
-            pause: pause.into(),
-            outcome: outcome.into(),
-            end: end.into(),
+            from: self.from,
+            pause,
+            outcome,
+            end,
             lanes,
             record,
             views,

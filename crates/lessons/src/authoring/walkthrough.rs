@@ -4,6 +4,7 @@
 //! must be in order. The *lead-up* is the sentences before the step's question, and the rest tell
 //! the outcome.
 
+use highwater_core::kafka::ids::BrokerId;
 use highwater_core::sim::Instant;
 use highwater_diagram::cluster::history;
 use highwater_diagram::side::Side;
@@ -67,9 +68,9 @@ pub fn resolve(
         }
 
         let mut moment = runs.moment(sentence, earliest.instant, source)?;
-        let mut at = runs.settle(moment.instant());
+        let mut at = runs.settle(moment.at);
         if at < earliest.instant {
-            source.error_at(sentence, misplaced(moment.instant(), "earlier", earliest));
+            source.error_at(sentence, misplaced(moment.at, "earlier", earliest));
             return None;
         }
         if index < lead_up
@@ -82,7 +83,7 @@ pub fn resolve(
             at = at.min(question.instant);
         }
 
-        moment.at = at.into();
+        moment.at = at;
         earliest = Limit {
             instant: at,
             name: "the previous sentence",
@@ -99,7 +100,7 @@ pub fn resolve(
 
     let answer = key.and_then(|key| answer_position(key, &moments[lead_up..], runs.results[0]));
     Some(Walkthrough {
-        opening: opening.into(),
+        opening,
         moments,
         lead_up,
         answer: answer.map(|position| lead_up + position),
@@ -111,11 +112,11 @@ pub fn resolve(
 fn answer_position(key: &AnswerKey, outcome: &[Moment], result: &RunResult) -> Option<usize> {
     let position = outcome
         .iter()
-        .position(|moment| moment.instant() >= key.at)
+        .position(|moment| moment.at >= key.at)
         .or(outcome.len().checked_sub(1))?;
 
     // The run may have another value at that moment than at the question's instant.
-    let at = outcome[position].instant();
+    let at = outcome[position].at;
     let agrees =
         |query: &Query| eval::value(result, at, query) == eval::value(result, key.at, query);
     let shows_answer = match &key.kind {
@@ -172,10 +173,10 @@ pub fn check_subjects(
             );
         }
 
-        let parts = clip.cluster_parts_at(index < walkthrough.lead_up, moment.instant());
+        let parts = clip.cluster_parts_at(index < walkthrough.lead_up, moment.at);
         let mut own = Side::enumerate(runs.iter()).filter(|(side, _)| moment.is_in(*side));
         let is_drawn = own.all(|(_, result)| {
-            let snapshot = result.cluster_snapshot(moment.instant(), runs.len() > 1);
+            let snapshot = result.cluster_snapshot(moment.at, runs.len() > 1);
             moment.is_drawn(&result.run, &snapshot, parts)
         });
         if !is_drawn {
@@ -189,7 +190,7 @@ pub fn check_subjects(
                     "it needs `messages` and both of its nodes in `parts`, and must not show a value that the question hides",
                 ),
             };
-            let at = moment.instant().at.0;
+            let at = moment.at.at.0;
             let expected = format!("a subject that is drawn at {at}ms: {rule}");
             source.error_at(sentence, Mismatch::new(found, expected));
         }
@@ -216,7 +217,7 @@ impl StepRuns<'_> {
                 let names = subject.get_ref().split(' ');
                 let items = source.take(subject, names.map(item).collect::<Result<_, _>>())?;
                 Some(Moment {
-                    at: at.into(),
+                    at,
                     side,
                     subject: Subject::Items(items),
                 })
@@ -264,7 +265,7 @@ impl StepRuns<'_> {
         let (id, end) = source.take(&name.api, end.ok_or(Mismatch::new(found, expected)))?;
 
         Some(Moment {
-            at: run.after(end).into(),
+            at: run.after(end),
             side: Some(side),
             subject: Subject::Message(id.0 as usize),
         })
@@ -321,10 +322,10 @@ fn item(name: &str) -> Result<Item, Mismatch> {
         ("controller", _) => Some(Item::Controller),
         (_, Some((record, broker))) => anchor::record_number(record)
             .zip(broker.parse().ok())
-            .map(|(number, broker)| Item::Record(number, Some(broker))),
+            .map(|(number, broker)| Item::Record(number, Some(BrokerId(broker)))),
         (_, None) => match anchor::record_number(name) {
             Some(number) => Some(Item::Record(number, None)),
-            None => name.parse().ok().map(Item::Broker),
+            None => name.parse().ok().map(BrokerId).map(Item::Broker),
         },
     };
     let expected =

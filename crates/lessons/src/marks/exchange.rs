@@ -12,7 +12,6 @@ use highwater_i18n::{Text, say};
 use highwater_lab::message_fields::{self, describe_payload, or_minus_one};
 use serde::{Deserialize, Serialize};
 
-use crate::clip::Cue;
 use crate::query::{Direction, Quantity, Query};
 
 /// The request that a step is about, and the fields to show.
@@ -41,7 +40,7 @@ pub struct Exchange {
 pub struct LaterExchange {
     pub side: Side,
     /// The last instant at which the row shows the previous exchange.
-    pub after: Cue,
+    pub after: Instant,
     pub exchange: Exchange,
 }
 
@@ -59,7 +58,7 @@ pub struct ExchangeLine {
 impl ExchangeRow {
     /// The exchange that the row shows at `now` in the step's run `side`.
     fn exchange_at(&self, side: Side, now: Instant) -> Option<Exchange> {
-        let has_begun = |later: &&LaterExchange| later.side == side && now > later.after.into();
+        let has_begun = |later: &&LaterExchange| later.side == side && now > later.after;
         match self.later.iter().rfind(has_begun) {
             Some(later) => Some(later.exchange),
             None => *self.runs.get(side.index())?,

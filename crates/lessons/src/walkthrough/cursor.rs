@@ -73,7 +73,7 @@ impl Cursor {
         let moment = &walkthrough.moments[index];
         let (target, duration) = match departure(moment, session) {
             Some(departure) => (departure, BEFORE_MESSAGE_MS),
-            None => (moment.instant(), SENTENCE_MS),
+            None => (moment.at, SENTENCE_MS),
         };
 
         if session.playhead() < target {
@@ -92,7 +92,7 @@ impl Cursor {
         match (self.phase, departure(moment, session)) {
             (Phase::Playing(_), Some(departure)) => {
                 session.apply(Command::Seek(departure.max(session.playhead())));
-                session.play_within(moment.instant(), MESSAGE_TRAVEL_MS..=MESSAGE_TRAVEL_MS);
+                session.play_within(moment.at, MESSAGE_TRAVEL_MS..=MESSAGE_TRAVEL_MS);
                 self.phase = Phase::Travelling;
             }
             _ => self.rest(walkthrough, index, session),
@@ -111,7 +111,7 @@ impl Cursor {
 
     fn rest(&mut self, walkthrough: &Walkthrough, index: usize, session: &mut Session) {
         self.phase = Phase::Resting;
-        session.apply(Command::Seek(walkthrough.moments[index].instant()));
+        session.apply(Command::Seek(walkthrough.moments[index].at));
     }
 
     fn show(&mut self, index: usize) {
@@ -127,14 +127,14 @@ impl Cursor {
     pub fn marked(self, walkthrough: &Walkthrough, playhead: Instant) -> Option<usize> {
         let index = self.sentence?;
         let moments = &walkthrough.moments[..self.shown];
-        if self.phase != Phase::Resting || moments[index].instant() == playhead {
+        if self.phase != Phase::Resting || moments[index].at == playhead {
             return Some(index);
         }
 
         // The lanes move the playhead by whole ms.
         moments
             .iter()
-            .rposition(|moment| moment.instant().at <= playhead.at)
+            .rposition(|moment| moment.at.at <= playhead.at)
     }
 }
 

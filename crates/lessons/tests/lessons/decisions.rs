@@ -97,7 +97,7 @@ fn a_line_is_shown_at_its_moment_but_not_before_its_event_or_its_answer() {
                     .shown(place.side, place.sentence, playhead, is_asking)
                     == Some(line)
             };
-            session.apply(Command::Seek(place.moment.into()));
+            session.apply(Command::Seek(place.moment));
 
             let context = format!("{name}: {line:?}");
             assert!(is_shown(session.playhead(), !place.is_answer), "{context}");

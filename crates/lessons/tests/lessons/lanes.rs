@@ -1,6 +1,5 @@
 //! The lanes under a step's cluster.
 
-use highwater_core::sim::Instant;
 use highwater_diagram::charts::Frame;
 use highwater_diagram::side::Side;
 use highwater_diagram::view::Panel;
@@ -88,7 +87,7 @@ fn the_lanes_of_an_open_question_end_at_it_and_have_no_scale() {
         else {
             continue;
         };
-        let (session, pause) = (step.clip.session(false), Instant::from(step.clip.pause));
+        let (session, pause) = (step.clip.session(false), step.clip.pause);
         let open = lanes.charts(&session, &lanes.timelines(&session, pause), pause.at, &text);
         let finished = lanes.finished(&session, &text);
         let heading = &step.heading;

@@ -197,7 +197,7 @@ fn the_request_box_keeps_a_response_until_the_next_sentence() {
     let clip = &lesson("the-first-fetch").steps[2].clip;
     let session = clip.session(true);
     let row = clip.marks.request.as_ref().unwrap();
-    let truncation = clip.walkthrough.as_ref().unwrap().moments[1].instant();
+    let truncation = clip.walkthrough.as_ref().unwrap().moments[1].at;
 
     let lines = row.lines(
         &Text::english(),

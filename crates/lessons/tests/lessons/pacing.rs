@@ -30,11 +30,11 @@ fn a_step_stands_still_until_it_is_asked_to_play_to_its_outcome() {
         if has_button {
             let leader = read(&session, "leader");
             clip.play_outcome(&mut session);
-            assert!(session.playhead() < clip.outcome.into(), "{heading}");
+            assert!(session.playhead() < clip.outcome, "{heading}");
             while session.playing() {
                 session.apply(Command::Tick(100.0));
             }
-            assert_eq!(session.playhead(), clip.outcome.into(), "{heading}");
+            assert_eq!(session.playhead(), clip.outcome, "{heading}");
             let shows_controller = clip.parts.has(FigurePart::Controller);
             assert!(
                 shows_controller || read(&session, "leader") == leader,
@@ -50,7 +50,7 @@ fn a_step_with_traffic_plays_as_any_other() {
     clip.scripts = vec!["set client=java\ntraffic every 500ms for 30s\nat 2s kill 1".to_owned()];
     clip.plays_by_event = false;
     let [pause, outcome, end] = [1_000, 25_000, 30_000].map(|ms| Instant::end_of(Millis(ms)));
-    (clip.pause, clip.outcome, clip.end) = (pause.into(), outcome.into(), end.into());
+    (clip.pause, clip.outcome, clip.end) = (pause, outcome, end);
 
     let play_to_outcome = |session: &mut Session| {
         let mut elapsed = 0.0;
@@ -118,9 +118,7 @@ fn no_step_plays_what_belongs_to_a_later_one() {
 fn a_transaction_is_drawn_as_pending_while_its_marker_is_replicated() {
     let clip = &lesson("last-stable-offset").steps[1].clip;
     let (mut session, walkthrough) = (clip.session(true), clip.walkthrough.as_ref().unwrap());
-    session.apply(Command::Seek(
-        walkthrough.moments[walkthrough.lead_up].instant(),
-    ));
+    session.apply(Command::Seek(walkthrough.moments[walkthrough.lead_up].at));
     let state = session.result().run.at(session.playhead());
     let log = &state.cluster().acting_leader().unwrap().log;
     let marks = log.batches().iter().filter(|batch| {

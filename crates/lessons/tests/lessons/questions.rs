@@ -110,9 +110,9 @@ fn misconceptions_and_traces_wait_for_the_answer() {
 #[test]
 fn a_question_keeps_its_premise() {
     let clip = &lesson("in-sync-by-time").steps[0].clip;
-    let opening = clip.walkthrough.as_ref().unwrap().opening.into();
+    let opening = clip.walkthrough.as_ref().unwrap().opening;
     assert_eq!(clip.cluster_parts_at(true, opening), clip.parts);
-    assert_ne!(clip.cluster_parts_at(true, clip.pause.into()), clip.parts);
+    assert_ne!(clip.cluster_parts_at(true, clip.pause), clip.parts);
 
     for step in &lesson("last-stable-offset").steps[..2] {
         let picture = pending_picture(step);

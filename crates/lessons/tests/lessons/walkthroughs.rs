@@ -26,7 +26,7 @@ fn assert_rests_at(step: &Step, index: usize, cursor: Cursor, session: &Session)
     let walkthrough = step.clip.walkthrough.as_ref().unwrap();
     let (moment, place) = (&walkthrough.moments[index], (&step.heading, index));
     assert!(!session.playing(), "{place:?}");
-    assert_eq!(session.playhead(), moment.instant(), "{place:?}");
+    assert_eq!(session.playhead(), moment.at, "{place:?}");
     assert_eq!(cursor.marked(walkthrough, session.playhead()), Some(index));
     let result = session
         .runs()
@@ -35,7 +35,7 @@ fn assert_rests_at(step: &Step, index: usize, cursor: Cursor, session: &Session)
     let snapshot = result.cluster_snapshot(session.playhead(), step.comparison.is_some());
     let parts = step
         .clip
-        .cluster_parts_at(index < walkthrough.lead_up, moment.instant());
+        .cluster_parts_at(index < walkthrough.lead_up, moment.at);
     assert!(moment.is_drawn(&result.run, &snapshot, parts), "{place:?}");
 }
 
@@ -52,7 +52,7 @@ fn play(
     while let Some(duration) = cursor.phase.duration_ms() {
         for _ in 0..(duration / FRAME_MS) as u32 {
             session.apply(Command::Tick(FRAME_MS));
-            let allowed = playhead..=walkthrough.moments[index].instant();
+            let allowed = playhead..=walkthrough.moments[index].at;
             playhead = session.playhead();
             assert!(allowed.contains(&playhead), "{allowed:?} {playhead:?}");
         }
@@ -67,13 +67,13 @@ fn every_walkthrough_rests_at_each_moment_forwards_and_backwards() {
     assert!(walkthroughs().count() > 10);
     for (step, walkthrough) in test_sample::of(walkthroughs()) {
         let (mut cursor, mut session) = (Cursor::default(), step.clip.session(false));
-        session.apply(Command::Seek(walkthrough.opening.into()));
+        session.apply(Command::Seek(walkthrough.opening));
         for (index, moment) in walkthrough.moments.iter().enumerate() {
             if index == walkthrough.lead_up {
-                session.set_until(Some(step.clip.end.into()));
-                session.apply(Command::Seek(step.clip.pause.into()));
+                session.set_until(Some(step.clip.end));
+                session.apply(Command::Seek(step.clip.pause));
             }
-            let moves = session.playhead() < moment.instant() || moment.message().is_some();
+            let moves = session.playhead() < moment.at || moment.message().is_some();
             let time = play(walkthrough, index, &mut cursor, &mut session);
             assert_eq!((1_000.0..=3_000.0).contains(&time), moves, "{time}");
             assert_eq!(cursor.played, index);
@@ -95,14 +95,10 @@ fn sentences_before_a_question_stay_before_it_and_keep_its_masks() {
     for (step, walkthrough) in walkthroughs() {
         let session = step.clip.session(false);
         for moment in &walkthrough.moments[..walkthrough.lead_up] {
-            assert!(
-                moment.instant() <= step.clip.pause.into(),
-                "{}",
-                step.heading
-            );
+            assert!(moment.at <= step.clip.pause, "{}", step.heading);
             let result = session.result();
-            let snapshot = result.cluster_snapshot(moment.instant(), false);
-            let parts = step.clip.cluster_parts_at(true, moment.instant());
+            let snapshot = result.cluster_snapshot(moment.at, false);
+            let parts = step.clip.cluster_parts_at(true, moment.at);
             let mut picture = labels::describe_cluster(&text, &snapshot, parts);
             let label = |index| SubjectMessage::new(&result.run, index).label(&text, parts);
             picture.extend(moment.message().map(label));
@@ -207,7 +203,7 @@ fn the_prose_accounts_for_the_duration_in_a_decision_line() {
         let mut seconds: f64 = value.parse().unwrap();
         if counts_from_m2 {
             let sent = step.clip.session(true).result().verdict.records[1].sent.at;
-            seconds -= Instant::from(line.place.from).at.since(sent).0 as f64 / 1000.0;
+            seconds -= line.place.from.at.since(sent).0 as f64 / 1000.0;
         }
 
         let words = prose(step).replace('\u{a0}', " ");
@@ -230,7 +226,7 @@ fn a_request_is_labelled_previous_once_the_next_one_has_arrived() {
             &Text::english(),
             &session.result().run,
             Side::A,
-            moment.instant(),
+            moment.at,
             false,
         );
         lines.unwrap()[0].kind.clone()
@@ -249,7 +245,7 @@ fn a_retry_shows_the_response_that_the_first_request_never_got() {
     let row = clip.marks.request.as_ref().unwrap();
 
     let [_, response] = row
-        .lines(&Text::english(), run, Side::B, clip.outcome.into(), false)
+        .lines(&Text::english(), run, Side::B, clip.outcome, false)
         .unwrap();
     assert_eq!(
         response.content,

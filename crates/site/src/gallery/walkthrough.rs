@@ -93,7 +93,7 @@ impl WalkthroughEntry {
 fn picture_query(step: &Step) -> String {
     let mut session = step.clip.sandbox();
     if step.prediction.is_none() {
-        session.apply(Command::Seek(step.clip.outcome.into()));
+        session.apply(Command::Seek(step.clip.outcome));
     }
     session.link(None) + "&show=cluster&controls=none&answer=off"
 }

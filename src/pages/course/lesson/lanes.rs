@@ -31,7 +31,7 @@ pub fn LanesView(
     let lab = use_lab();
     let text = use_text();
     let finished_charts = Arc::new(lab.peek(|session| lanes.finished(session, text)));
-    let end = lanes.end.into();
+    let end = lanes.end;
     let lanes = StoredValue::new(lanes);
 
     let timelines: RunTimelines = shared_memo(move || {

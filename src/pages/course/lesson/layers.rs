@@ -33,14 +33,14 @@ pub fn LayeredCluster(figure: StepFigure, player: Option<WalkthroughPlayer>) -> 
         let is_needed =
             Memo::new(move |_| has_lanes || player.has_caption() || figure.waiting.get());
         let copy = move |index: usize| {
-            let at = player.walkthrough.read_value().moments[index].instant();
+            let at = player.walkthrough.read_value().moments[index].at;
             let is_withheld = Signal::derive(move || index >= player.available());
             view! { <HiddenCopy figure at sentence=Some(index) is_withheld /> }
         };
         let count = player.walkthrough.read_value().moments.len();
         view! { <Show when=move || is_needed.get()>{(0..count).map(copy).collect_view()}</Show> }
     });
-    let pause = Instant::from(figure.clip.read_value().pause);
+    let pause = figure.clip.read_value().pause;
     // The question's own picture may have a line that no sentence has.
     let question_copy =
         (IS_IN_BROWSER && !has_lanes && figure.waiting.get_untracked()).then(|| {
@@ -76,8 +76,8 @@ fn HiddenCopy(
     let lab = use_lab();
     let mut session = lab.peek(Session::clone);
     // The step's own session may still be limited to the question.
-    if at > figure.clip.read_value().pause.into() {
-        session.set_until(Some(figure.clip.read_value().end.into()));
+    if at > figure.clip.read_value().pause {
+        session.set_until(Some(figure.clip.read_value().end));
     }
     session.apply(Command::Seek(at));
 

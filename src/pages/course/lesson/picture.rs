@@ -128,7 +128,7 @@ fn end_of_playback(player: StepPlayer) -> Instant {
     if clip.pause == clip.outcome {
         player.lab.playhead.get_untracked()
     } else {
-        clip.outcome.into()
+        clip.outcome
     }
 }
 

@@ -4,7 +4,6 @@
 //! A clip has three instants: playback waits at `pause` and then runs to `outcome`, after which the
 //! reader can move the playhead as far as `end`.
 
-use highwater_core::sim::Instant;
 use highwater_lab::session::Command;
 use highwater_lessons::clip::LessonClip;
 use highwater_lessons::main_action::PlaybackState;
@@ -41,8 +40,7 @@ impl StepPlayer {
     ) -> StepPlayer {
         let answered = !waiting.get_untracked();
         let lab = Lab::new(clip.read_value().session(answered));
-        let [pause, outcome, end] =
-            clip.with_value(|clip| [clip.pause, clip.outcome, clip.end].map(Instant::from));
+        let [pause, outcome, end] = clip.with_value(|clip| [clip.pause, clip.outcome, clip.end]);
 
         let walkthrough = clip.read_value().walkthrough.clone();
         let walkthrough = walkthrough.map(|own| WalkthroughPlayer::new(own, lab, pause, waiting));
@@ -123,7 +121,7 @@ impl StepPlayer {
             walkthrough.finish_sentence();
         }
 
-        let outcome = Instant::from(self.clip.read_value().outcome);
+        let outcome = self.clip.read_value().outcome;
         let is_replaying =
             self.lab.playing.get_untracked() && self.lab.playhead.get_untracked() < outcome;
         if self.playing_outcome.get_untracked() || (self.finished.get_untracked() && is_replaying) {

@@ -131,7 +131,7 @@ fn leave_sandbox_on_progress(player: StepPlayer, in_sandbox: RwSignal<bool>) {
 }
 
 fn log_cells_at_outcome(figure: StepFigure, player: StepPlayer) -> usize {
-    let outcome = figure.clip.read_value().outcome.into();
+    let outcome = figure.clip.read_value().outcome;
     let result = player.lab.run.get_untracked();
     let is_half_width = false;
     let snapshot = result.cluster_snapshot(outcome, is_half_width);

@@ -102,7 +102,7 @@ fn entries<'a>(spec: &'a spec::Step, clip: &LessonClip) -> Vec<Entry<'a>> {
         let precedes_answer = index < spec.walkthrough.len();
         entries.extend(sentence.get_ref().decision.as_ref().map(|names| Entry {
             names,
-            moment: moment.instant(),
+            moment: moment.at,
             sentence: Some(index),
             side: moment.side,
             stage: if precedes_answer {
@@ -120,7 +120,7 @@ fn entries<'a>(spec: &'a spec::Step, clip: &LessonClip) -> Vec<Entry<'a>> {
     ] {
         entries.extend(names.map(|names| Entry {
             names,
-            moment: moment.into(),
+            moment,
             sentence: None,
             side: None,
             stage,
@@ -183,11 +183,11 @@ impl Entry<'_> {
             .ok_or_else(|| Mismatch::new(name, WITH_TEMPLATE))?;
         let place = Place {
             side,
-            broker: decision.broker.map(|id| id.0),
+            broker: decision.broker,
             sentence: self.sentence,
             is_answer: self.stage == Stage::AfterAnswer,
-            from: result.run.after(event.id).min(self.moment).into(),
-            moment: self.moment.into(),
+            from: result.run.after(event.id).min(self.moment),
+            moment: self.moment,
         };
 
         let parts = clip.cluster_parts_at(self.stage == Stage::BeforeAnswer, self.moment);

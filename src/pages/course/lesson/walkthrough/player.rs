@@ -44,7 +44,7 @@ impl WalkthroughPlayer {
         question: Instant,
         unanswered: Signal<bool>,
     ) -> Self {
-        lab.dispatch(Command::Seek(walkthrough.opening.into()));
+        lab.dispatch(Command::Seek(walkthrough.opening));
 
         let is_leading_up = RwSignal::new(walkthrough.lead_up > 0);
         let walkthrough = StoredValue::new(walkthrough);

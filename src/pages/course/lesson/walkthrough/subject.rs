@@ -98,7 +98,7 @@ fn SentenceMessage(
     let message = SubjectMessage::new(&result.run, message);
     let [from, to] = message.route();
     let is_lost = message.is_lost();
-    let end = marks.walkthrough.read_value().moments[sentence].instant();
+    let end = marks.walkthrough.read_value().moments[sentence].at;
     let retry_arrival = message.retry_arrival();
 
     let state = Memo::new(move |_| {
