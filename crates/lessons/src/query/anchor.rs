@@ -2,6 +2,7 @@
 
 use highwater_core::kafka::event::{Event, EventKind};
 use highwater_core::kafka::ids::{BrokerId, BrokerSet, EventId, Offset, SendId};
+use highwater_core::kafka::partition::PartitionState;
 use highwater_core::scenario::time;
 use highwater_core::sim::{Instant, RecordVerdict};
 use highwater_lab::session::RunResult;
@@ -169,143 +170,90 @@ fn hw_passes(event: &Event, wanted: BrokerId, offset: Offset) -> bool {
         if *broker == wanted && *from <= offset && offset < *to)
 }
 
-type Predicate = Box<dyn Fn(&Event) -> bool>;
+type Predicate<'a> = Box<dyn Fn(&Event) -> bool + 'a>;
 
 /// Builds the test for the events named `word of`, such as `leader 2`. `None` for an invalid name.
-fn predicate(result: &RunResult, word: &str, of: &str) -> Option<Predicate> {
+fn predicate<'a>(result: &RunResult, word: &'a str, of: &str) -> Option<Predicate<'a>> {
     let broker = of.parse().ok().map(BrokerId);
-    let set = brokers(of);
+    let step = of
+        .parse::<u32>()
+        .ok()
+        .and_then(|number| number.checked_sub(1));
     Some(match word {
         "step" => {
-            let step = of.parse::<u32>().ok()?.checked_sub(1)?;
-            Box::new(move |e| matches!(e.kind, EventKind::Step { step: s } if s == step))
+            let wanted = step?;
+            Box::new(move |e| matches!(e.kind, EventKind::Step { step } if step == wanted))
         }
         "reply" => {
-            let step = of.parse::<u32>().ok()?.checked_sub(1)?;
+            let wanted = step?;
             Box::new(
-                move |e| matches!(e.kind, EventKind::QueryAnswered { step: s, .. } if s == step),
+                move |e| matches!(e.kind, EventKind::QueryAnswered { step, .. } if step == wanted),
             )
         }
         "leader" => {
             let wanted = if of == "none" { None } else { Some(broker?) };
-            Box::new(move |e| {
-                matches!(&e.kind, EventKind::PartitionChanged { before, after, .. }
-                    if before.leader != after.leader && after.leader == wanted)
-            })
+            changes_to(wanted, |partition| &partition.leader)
         }
-        "isr" => {
-            let wanted = set?;
-            Box::new(move |e| {
-                matches!(&e.kind, EventKind::PartitionChanged { before, after, .. }
-                    if before.isr != after.isr && after.isr == wanted)
-            })
-        }
-        "elr" => {
-            let wanted = set?;
-            Box::new(move |e| {
-                matches!(&e.kind, EventKind::PartitionChanged { before, after, .. }
-                    if before.elr != after.elr && after.elr == wanted)
-            })
-        }
+        "isr" => changes_to(brokers(of)?, |partition| &partition.isr),
+        "elr" => changes_to(brokers(of)?, |partition| &partition.elr),
         "proposed" => {
-            let wanted = set?;
+            let wanted = brokers(of)?;
             Box::new(
                 move |e| matches!(&e.kind, EventKind::IsrProposed { isr, .. } if *isr == wanted),
             )
         }
-        _ if let Some(send_of) = send_extractor(word) => {
+        "refused" | "waiting" | "completed" | "sequence" => {
             let wanted = record(result, of).ok()?.send;
-            Box::new(move |e| send_of(&e.kind) == Some(wanted))
+            Box::new(move |e| send_of(word, &e.kind) == Some(wanted))
         }
-        _ => {
+        "stopped" | "started" | "fenced" | "unfenced" | "truncated" | "diverged" | "following"
+        | "registered" | "hw" | "lso" | "held" => {
             let wanted = broker?;
-            let broker_of = broker_extractor(word)?;
-            Box::new(move |e| broker_of(&e.kind) == Some(wanted))
+            Box::new(move |e| broker_of(word, &e.kind) == Some(wanted))
         }
+        _ => return None,
     })
 }
 
-type SendOf = fn(&EventKind) -> Option<SendId>;
+/// Builds the test for the controller's changes that give `field` the new value `wanted`.
+fn changes_to<T: PartialEq + 'static>(
+    wanted: T,
+    field: fn(&PartitionState) -> &T,
+) -> Predicate<'static> {
+    Box::new(move |event| {
+        matches!(&event.kind, EventKind::PartitionChanged { before, after, .. }
+            if *field(before) != wanted && *field(after) == wanted)
+    })
+}
 
-/// Maps a word such as `refused` to a function that returns the produce call of such an event.
-fn send_extractor(word: &str) -> Option<SendOf> {
-    Some(match word {
-        "refused" => |kind| match kind {
-            EventKind::AppendRefused { send, .. } => Some(*send),
-            _ => None,
-        },
-        "waiting" => |kind| match kind {
-            EventKind::ProduceParked { send, .. } => Some(*send),
-            _ => None,
-        },
-        "completed" => |kind| match kind {
-            EventKind::ProduceCompleted { send, .. } => Some(*send),
-            _ => None,
-        },
+/// The produce call of an event, if `word`, such as `refused`, names its kind.
+fn send_of(word: &str, kind: &EventKind) -> Option<SendId> {
+    match (word, kind) {
+        ("refused", EventKind::AppendRefused { send, .. })
+        | ("waiting", EventKind::ProduceParked { send, .. })
+        | ("completed", EventKind::ProduceCompleted { send, .. }) => Some(*send),
         // The leader's sequence check either appends the batch or recognizes a retry.
-        "sequence" => |kind| match kind {
-            EventKind::Appended { send, .. } => *send,
-            EventKind::DuplicateRecognised { send, .. } => Some(*send),
-            _ => None,
-        },
-        _ => return None,
-    })
+        ("sequence", EventKind::Appended { send, .. }) => *send,
+        ("sequence", EventKind::DuplicateRecognised { send, .. }) => Some(*send),
+        _ => None,
+    }
 }
 
-type BrokerOf = fn(&EventKind) -> Option<BrokerId>;
-
-/// Maps a word such as `stopped` to a function that returns the broker of such an event.
-fn broker_extractor(word: &str) -> Option<BrokerOf> {
-    Some(match word {
-        "stopped" => |kind| match kind {
-            EventKind::BrokerStopped { broker, .. } => Some(*broker),
-            _ => None,
-        },
-        "started" => |kind| match kind {
-            EventKind::BrokerStarted { broker, .. } => Some(*broker),
-            _ => None,
-        },
-        "fenced" => |kind| match kind {
-            EventKind::BrokerFenced { broker, .. } => Some(*broker),
-            _ => None,
-        },
-        "unfenced" => |kind| match kind {
-            EventKind::BrokerUnfenced { broker, .. } => Some(*broker),
-            _ => None,
-        },
-        "truncated" => |kind| match kind {
-            EventKind::Truncated { broker, .. } => Some(*broker),
-            _ => None,
-        },
-        "diverged" => |kind| match kind {
-            EventKind::Diverged { broker, .. } => Some(*broker),
-            _ => None,
-        },
-        "following" => |kind| match kind {
-            EventKind::BecameFollower { broker, .. } => Some(*broker),
-            _ => None,
-        },
-        "registered" => |kind| match kind {
-            EventKind::BrokerRegistered { broker, .. } => Some(*broker),
-            _ => None,
-        },
-        "hw" => |kind| match kind {
-            EventKind::HwChanged { broker, .. } | EventKind::HwHeld { broker, .. } => Some(*broker),
-            _ => None,
-        },
+/// The broker of an event, if `word`, such as `stopped`, names its kind.
+fn broker_of(word: &str, kind: &EventKind) -> Option<BrokerId> {
+    match (word, kind) {
+        ("stopped", EventKind::BrokerStopped { broker, .. })
+        | ("started", EventKind::BrokerStarted { broker, .. })
+        | ("fenced", EventKind::BrokerFenced { broker, .. })
+        | ("unfenced", EventKind::BrokerUnfenced { broker, .. })
+        | ("truncated", EventKind::Truncated { broker, .. })
+        | ("diverged", EventKind::Diverged { broker, .. })
+        | ("following", EventKind::BecameFollower { broker, .. })
+        | ("registered", EventKind::BrokerRegistered { broker, .. })
+        | ("hw", EventKind::HwChanged { broker, .. })
+        | ("hw" | "held", EventKind::HwHeld { broker, .. }) => Some(*broker),
         // The leader recomputes its LSO when its HW moves, even if the LSO then stays.
-        "lso" => |kind| match kind {
-            EventKind::HwChanged {
-                broker,
-                leads: true,
-                ..
-            } => Some(*broker),
-            _ => None,
-        },
-        "held" => |kind| match kind {
-            EventKind::HwHeld { broker, .. } => Some(*broker),
-            _ => None,
-        },
-        _ => return None,
-    })
+        ("lso", EventKind::HwChanged { broker, leads, .. }) => leads.then_some(*broker),
+        _ => None,
+    }
 }
