@@ -13,7 +13,6 @@ use serde::{Deserialize, Serialize};
 
 pub use cursor::{Cursor, MESSAGE_TRAVEL_MS, Phase};
 pub use message::SubjectMessage;
-#[cfg(not(target_arch = "wasm32"))]
 pub(crate) use message::is_same_kind;
 
 /// The most sentences that a step may have, before and after its question together.

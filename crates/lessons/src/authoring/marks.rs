@@ -8,7 +8,7 @@ use highwater_core::sim::Instant;
 use highwater_lab::session::RunResult;
 
 use super::diagnostic::Source;
-use super::requests::{Requests, response_to};
+use super::requests::{Requests, exchange_of};
 use super::spec::{self, Expression};
 use crate::marks::{Exchange, ExchangeRow, LaterExchange, LessonMarks, field_values};
 use crate::query::{Mismatch, Query, anchor};
@@ -107,15 +107,10 @@ fn later_exchanges(
             .map_or(walkthrough.opening, |moment| moment.at);
         let after = run.after(request.sent_event).max(previous);
 
-        let response = response_to(run, request).filter(|response| response.arrived_at.is_some());
-        let exchange = Exchange {
-            request: request.id.0 as usize,
-            response: response.map(|response| response.id.0 as usize),
-        };
         Some(LaterExchange {
             side,
             after,
-            exchange,
+            exchange: exchange_of(run, request),
         })
     };
 

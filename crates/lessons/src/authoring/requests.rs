@@ -1,7 +1,6 @@
 //! Finds the request that a lesson names by its API, its sender and an instant.
 
 use highwater_core::kafka::ids::BrokerId;
-use highwater_core::kafka::map::Map;
 use highwater_core::kafka::message::{Body, Node};
 use highwater_core::sim::{Instant, MessageRecord, Run};
 
@@ -47,31 +46,19 @@ impl<'a> Requests<'a> {
     /// The first request whose response has not arrived before `at`. An unanswered one counts until
     /// the next is sent.
     pub fn find(&self, run: &Run, at: Instant) -> Option<Exchange> {
-        let mut responses = Map::new();
-        for record in &run.messages {
-            if let (Some(request), Some(_)) = (record.message.reply_to, record.arrived_at)
-                && record.message.body != Body::Disconnected
-            {
-                responses.insert(request, record);
-            }
-        }
-
         let is_wanted = |record: &&MessageRecord| {
             record.message.from == self.sender && api_of(&record.message.body) == Some(self.api)
         };
         let requests: Vec<_> = run.messages.iter().filter(is_wanted).collect();
         requests.iter().enumerate().find_map(|(index, request)| {
-            let response = responses.get(&request.id);
-            let is_current = match response {
-                Some(response) => response.arrived_at >= Some(at.at),
+            let exchange = exchange_of(run, request);
+            let is_current = match exchange.response {
+                Some(response) => run.messages[response].arrived_at >= Some(at.at),
                 None => requests
                     .get(index + 1)
                     .is_none_or(|next| next.sent_at > at.at),
             };
-            is_current.then(|| Exchange {
-                request: request.id.0 as usize,
-                response: response.map(|response| response.id.0 as usize),
-            })
+            is_current.then_some(exchange)
         })
     }
 
@@ -83,9 +70,18 @@ impl<'a> Requests<'a> {
     }
 }
 
+/// Pairs `request` with its response, if that arrives.
+pub fn exchange_of(run: &Run, request: &MessageRecord) -> Exchange {
+    let response = response_to(run, request).filter(|response| response.arrived_at.is_some());
+    Exchange {
+        request: request.id.0 as usize,
+        response: response.map(|response| response.id.0 as usize),
+    }
+}
+
 /// The response that is sent to `request`, whether or not it arrives.
 pub fn response_to<'a>(run: &'a Run, request: &MessageRecord) -> Option<&'a MessageRecord> {
-    run.messages.iter().find(|record| {
+    run.messages[request.id.0 as usize..].iter().find(|record| {
         record.message.reply_to == Some(request.id) && record.message.body != Body::Disconnected
     })
 }

@@ -1,7 +1,5 @@
 //! The row that shows one request and its response.
 
-use std::mem::discriminant;
-
 use highwater_core::kafka::ids::EventId;
 use highwater_core::kafka::message::{Body, Node};
 use highwater_core::kafka::rules::Truncation;
@@ -13,6 +11,7 @@ use highwater_lab::message_fields::{self, describe_payload, or_minus_one};
 use serde::{Deserialize, Serialize};
 
 use crate::query::{Direction, Quantity, Query};
+use crate::walkthrough::is_same_kind;
 
 /// The request that a step is about, and the fields to show.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -102,8 +101,8 @@ impl ExchangeRow {
 
         // The cards then show the effects of a newer request, which this one would contradict.
         let is_superseded = run.messages[exchange.request + 1..].iter().any(|later| {
-            (later.message.from, later.message.to) == (message.from, message.to)
-                && discriminant(&later.message.body) == discriminant(&message.body)
+            is_same_kind(later, request)
+                && later.message.to == message.to
                 && later.end_event.is_some_and(has_happened)
         });
         let kind = if is_superseded {
