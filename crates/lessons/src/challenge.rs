@@ -195,6 +195,10 @@ impl Rules {
         };
         self.goals.iter().map(met).collect()
     }
+
+    pub fn is_solved_by(&self, result: &RunResult) -> bool {
+        !self.grade(result).contains(&false)
+    }
 }
 
 /// The instant at which the cluster waits for the next move: the last step of the script.

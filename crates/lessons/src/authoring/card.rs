@@ -6,10 +6,9 @@ use highwater_i18n::Locale;
 use serde::Deserialize;
 
 use super::diagnostic::{Diagnostics, Source};
-use super::numbers::Allowed;
+use super::lesson;
 use super::prose::{self, Context, Facts, Prose};
 use super::spec::Expression;
-use super::{claim, lesson};
 use crate::content;
 
 /// The name of the card's folder in `lessons/`.
@@ -32,11 +31,7 @@ impl SettingsCard {
         let runs = lesson::load_runs(context.root, SLUG, &spec.runs, source);
         source.check()?;
 
-        let facts = Facts {
-            claims: claim::check_all(&spec.claims, &runs, source),
-            allowed: Allowed::new(&[], &runs),
-            experiment: None,
-        };
+        let facts = Facts::check(&spec.claims, &[], &runs, source);
         let prose = prose::load(context, SLUG, &facts, source, |sections, source| {
             if sections.iter().any(|section| section.prompt.is_some()) {
                 source.error("the card has no questions (`### `)");

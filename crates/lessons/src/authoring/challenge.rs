@@ -12,9 +12,8 @@ use serde::Deserialize;
 use toml::Spanned;
 
 use super::annotation::AnnotationKind;
-use super::claim::{self, Runs};
+use super::claim::Runs;
 use super::diagnostic::{Diagnostics, Source};
-use super::numbers::Allowed;
 use super::prose::{self, Context, Facts, Prose};
 use super::spec::{Expression, Goal, Translated};
 use super::{lesson, marks, step};
@@ -93,7 +92,7 @@ impl Challenge {
         source.check()?;
 
         let mut runs = Runs::from([("setup".to_owned(), RunResult::of_script(setup))]);
-        if meets_every_goal(&rules, &runs["setup"]) {
+        if rules.is_solved_by(&runs["setup"]) {
             source.error("doing nothing meets every goal");
         }
         if let Some(solution) = check_examples(&spec, &rules, source) {
@@ -101,11 +100,7 @@ impl Challenge {
         }
         source.check()?;
 
-        let mut facts = Facts {
-            claims: claim::check_all(&spec.claims, &runs, source),
-            allowed: Allowed::new(&spec.names, &runs),
-            experiment: None,
-        };
+        let mut facts = Facts::check(&spec.claims, &spec.names, &runs, source);
         // The prose may mention and label every offered value, even one that no run uses.
         let mut setting_names = Vec::new();
         for (name, values) in &rules.settings {
@@ -144,10 +139,6 @@ impl Challenge {
             prose,
         })
     }
-}
-
-fn meets_every_goal(rules: &Rules, result: &RunResult) -> bool {
-    !rules.grade(result).contains(&false)
 }
 
 fn read_rules(spec: &Spec, setup: &Script, source: &mut Source) -> Rules {
@@ -214,7 +205,7 @@ fn check_examples(spec: &Spec, rules: &Rules, source: &mut Source) -> Option<Arc
     for example in &spec.near_miss {
         if source
             .take(example, run(example))
-            .is_some_and(|result| meets_every_goal(rules, &result))
+            .is_some_and(|result| rules.is_solved_by(&result))
         {
             source.error_at(example, "this near miss meets every goal");
         }

@@ -14,12 +14,11 @@ use crate::query::{Mismatch, Value, anchor, eval};
 /// The runs of a lesson by name.
 pub type Runs = BTreeMap<String, Arc<RunResult>>;
 
+/// The claims of a TOML file by name.
+pub type Claims = BTreeMap<String, Expression>;
+
 /// Checks the claims and returns their values by name.
-pub fn check_all(
-    claims: &BTreeMap<String, Expression>,
-    runs: &Runs,
-    source: &mut Source,
-) -> BTreeMap<String, Value> {
+pub fn check_all(claims: &Claims, runs: &Runs, source: &mut Source) -> BTreeMap<String, Value> {
     let values = claims.iter().map(|(name, claim)| {
         let value = check(runs, claim.get_ref()).unwrap_or_else(|error| {
             source.error_at(claim, format!("claim `{name}`: {error}"));

@@ -8,9 +8,8 @@ use highwater_lab::link::widget::control_name;
 use highwater_lab::session::{Command, Session};
 use highwater_lab::toggle::Toggle;
 
-use super::claim::{self, Runs};
+use super::claim::Runs;
 use super::diagnostic::Source;
-use super::numbers::Allowed;
 use super::prose::Facts;
 use super::spec::{self, Expression};
 use super::step::parse_figure_parts;
@@ -75,11 +74,7 @@ pub fn resolve(
     setup.goals = check_goals(&spec.goals, &setup, source)?;
 
     let runs = solved_runs(&session, &setup.toggles);
-    let facts = Facts {
-        claims: claim::check_all(&spec.claims, &runs, source),
-        allowed: Allowed::new(names, &runs),
-        experiment: None,
-    };
+    let facts = Facts::check(&spec.claims, names, &runs, source);
     Some((setup, facts))
 }
 

@@ -11,10 +11,9 @@ use highwater_lab::session::RunResult;
 use highwater_summary::trial::{InvalidSetting, SettingsChange};
 
 use super::annotation::{self, AnnotationKind};
-use super::claim::{self, Runs};
+use super::claim::Runs;
 use super::comparison::{self, Titles};
 use super::diagnostic::{Diagnostic, Diagnostics, Source};
-use super::numbers::Allowed;
 use super::prose::{self, Context, Facts, Prose, Section};
 use super::recording::Recording;
 use super::spec::{self, Expression};
@@ -57,11 +56,8 @@ impl Lesson {
         // `source` collects errors. Stop here if a run has one, because the rest needs the runs.
         source.check()?;
 
-        let facts = Facts {
-            claims: claim::check_all(&spec.claims, &runs, source),
-            allowed: Allowed::new(&spec.names, &runs),
-            experiment: experiment_facts.map(Box::new),
-        };
+        let mut facts = Facts::check(&spec.claims, &spec.names, &runs, source);
+        facts.experiment = experiment_facts.map(Box::new);
         comparison::check(&spec, &runs, &facts.allowed, source);
         setting::check_position(&spec, source);
         let steps: Vec<Step> = spec

@@ -9,6 +9,7 @@ use highwater_i18n::template::{self, Form, Piece};
 use highwater_i18n::{Locale, Text, korean, say};
 
 use super::annotation::{Annotation, Annotations};
+use super::claim::{self, Claims, Runs};
 use super::diagnostic::{Diagnostics, Source};
 use super::markdown::{self, Marked, Terms};
 use super::numbers::{self, Allowed};
@@ -34,6 +35,17 @@ pub struct Facts {
     pub allowed: Allowed,
     /// Replaces these facts in the section of a lesson's experiment.
     pub experiment: Option<Box<Facts>>,
+}
+
+impl Facts {
+    /// Checks `claims` against `runs`. `names` are the other words with digits that are allowed.
+    pub fn check(claims: &Claims, names: &[String], runs: &Runs, source: &mut Source) -> Facts {
+        Facts {
+            claims: claim::check_all(claims, runs, source),
+            allowed: Allowed::new(names, runs),
+            experiment: None,
+        }
+    }
 }
 
 #[derive(Debug, Default)]

@@ -142,14 +142,10 @@ impl Game {
         attempt.edit(change);
         self.simulate_and_update_url(attempt);
 
-        let met = self
-            .challenge
-            .read_value()
-            .rules
-            .grade(&self.lab.run.get_untracked());
-        if untrack(|| self.counts()) && !met.contains(&false) {
+        let Challenge { rules, entry, .. } = &*self.challenge.read_value();
+        if untrack(|| self.counts() && rules.is_solved_by(&self.lab.run.get())) {
             self.progress
-                .update(|progress| progress.finish(&self.challenge.read_value().entry.slug));
+                .update(|progress| progress.finish(&entry.slug));
         }
     }
 
