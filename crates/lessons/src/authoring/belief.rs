@@ -133,14 +133,9 @@ fn check_prediction(prediction: &Prediction, lessons: &[&Lesson]) -> Result<(), 
 
 fn is_named(pick: &ChoiceValue, name: &str, result: &RunResult) -> bool {
     match pick {
-        ChoiceValue::Offset(offset) => name.parse() == Ok(*offset),
-        ChoiceValue::Record(None) | ChoiceValue::Broker(None) => name == "none",
-        ChoiceValue::Record(record) => anchor::record_number(name) == *record,
-        ChoiceValue::Broker(Some(broker)) => name.parse() == Ok(broker.0),
-        ChoiceValue::Kept => name == "kept",
-        ChoiceValue::Lost => name == "lost",
-        ChoiceValue::Literal(word) => name == word,
+        // A duration or an event has several spellings.
         ChoiceValue::Duration(duration) => time::read(name) == Some(*duration),
         ChoiceValue::Event(id, _) => anchor::event(result, name) == Ok(*id),
+        _ => pick.to_string() == name,
     }
 }

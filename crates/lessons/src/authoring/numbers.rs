@@ -126,23 +126,16 @@ fn without_placeholder_digits(line: &str) -> String {
 }
 
 /// Words of Latin letters, digits and `_=.-`, each with its byte offset.
-fn words(line: &str) -> Vec<(usize, &str)> {
+fn words(line: &str) -> impl Iterator<Item = (usize, &str)> {
     // Full-width and circled digits are digits too.
     let inside = |c: char| c.is_ascii_alphanumeric() || c.is_numeric() || "_=.-".contains(c);
-    let mut list = Vec::new();
-    let mut start = None;
-    for (place, c) in line.char_indices().chain([(line.len(), ' ')]) {
-        match (inside(c), start) {
-            (true, None) => start = Some(place),
-            (false, Some(from)) => {
-                let word = line.get(from..place).unwrap_or("");
-                list.push((from, word.trim_end_matches(['.', '-'])));
-                start = None;
-            }
-            _ => {}
-        }
-    }
-    list
+    let words = line.split(move |c| !inside(c));
+    words.filter_map(|word| {
+        Some((
+            line.substr_range(word)?.start,
+            word.trim_end_matches(['.', '-']),
+        ))
+    })
 }
 
 fn is_broker(word: &str, allowed: &Allowed) -> bool {

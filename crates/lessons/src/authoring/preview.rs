@@ -78,15 +78,12 @@ fn title_lines(title: &str) -> Vec<String> {
         bold: true,
     };
     let lines = wrap(title, font, 0, SIZE.0 - 2 * MARGIN);
-    let mut shown: Vec<String> = lines
-        .iter()
-        .take(MAX_TITLE_LINES)
-        .map(|line| line.to_string())
-        .collect();
+    let mut lines: Vec<String> = lines.iter().map(ToString::to_string).collect();
     if lines.len() > MAX_TITLE_LINES {
-        shown[MAX_TITLE_LINES - 1].push('…');
+        lines.truncate(MAX_TITLE_LINES);
+        lines[MAX_TITLE_LINES - 1].push('…');
     }
-    shown
+    lines
 }
 
 fn escaped(text: &str) -> String {

@@ -68,15 +68,20 @@ pub fn lines(
 }
 
 fn losses(run: &RunResult, text: &Text) -> String {
-    let is_lost = |record: &RecordVerdict| record.acknowledged.is_some() && record.lost.is_some();
-    match names(run, is_lost, text) {
+    match names(run.verdict.acknowledged_lost(), text) {
         Some(list) => say!(text, ResultLost, list = list),
         None => say!(text, ResultNoLoss),
     }
 }
 
 fn duplicates(run: &RunResult, text: &Text) -> String {
-    match names(run, |record| record.duplicated, text) {
+    match names(
+        run.verdict
+            .records
+            .iter()
+            .filter(|record| record.duplicated),
+        text,
+    ) {
         Some(list) => say!(text, ResultDuplicated, list = list),
         None => say!(text, ResultNoDuplicate),
     }
@@ -92,9 +97,8 @@ fn availability(run: &RunResult, part: Part, text: &Text) -> String {
     ))
 }
 
-/// Lists the records that match, or returns `None` if there are none.
-fn names(run: &RunResult, matches: fn(&RecordVerdict) -> bool, text: &Text) -> Option<String> {
-    let records = run.verdict.records.iter().filter(|record| matches(record));
+/// Lists the records, or returns `None` if there are none.
+fn names<'a>(records: impl Iterator<Item = &'a RecordVerdict>, text: &Text) -> Option<String> {
     let numbers: Vec<_> = records.map(|record| record.record).collect();
     (!numbers.is_empty()).then(|| Value::Records(numbers).localized(text))
 }

@@ -25,7 +25,7 @@ pub fn field(
             (Direction::Response, EventKind::MessageArrived { message }) => *message,
             _ => return None,
         };
-        let record = result.run.messages.iter().find(|m| m.id == message)?;
+        let record = &result.run.messages[message.0 as usize];
         let (from, to) = (record.message.from, record.message.to);
         match (direction, &record.message.body) {
             (Direction::Request, body @ Body::FetchRequest(_)) if from == who => Some(body),
