@@ -14,9 +14,10 @@ mod tests;
 mod truncation;
 mod writes;
 
-use highwater_core::kafka::cause::Rule;
+use highwater_core::kafka::cause::{Cause, Rule};
 use highwater_core::kafka::event::{Event, EventKind};
 use highwater_core::kafka::ids::{BrokerId, Millis, Offset};
+use highwater_core::kafka::rules::Rules;
 use highwater_core::sim::{Run, State};
 use highwater_diagram::part::Mask;
 use highwater_i18n::{Text, arg, impact};
@@ -116,7 +117,7 @@ impl<'a> LineWriter<'a> {
                 leader,
                 ref members,
                 ..
-            } => match self.event.cause.rule {
+            } => match self.cause().rule {
                 Rule::IsrShrink => self.isr_shrink(leader, members),
                 Rule::IsrExpand => self.isr_expansion(leader, members.iter().next()?),
                 _ => None,
@@ -137,6 +138,15 @@ impl<'a> LineWriter<'a> {
             } => self.nothing_above_hw(broker),
             _ => None,
         }
+    }
+
+    fn cause(self) -> &'a Cause {
+        &self.event.cause
+    }
+
+    /// The rules of the run's Kafka release.
+    fn rules(self) -> &'a Rules {
+        &self.run.scenario.settings.rules
     }
 
     /// The state after the whole transition that the event is part of.

@@ -35,8 +35,8 @@ impl<'a> LineWriter<'a> {
 
     pub(super) fn session_expiry(self, broker: BrokerId) -> Option<Decision> {
         let [time, limit] = time_and_limit(
-            self.event.cause.millis(Quantity::Waited)?,
-            self.event.cause.millis(Quantity::SessionTimeout)?,
+            self.cause().millis(Quantity::Waited)?,
+            self.cause().millis(Quantity::SessionTimeout)?,
         );
         Some(of_controller(say!(
             self.text,
@@ -52,14 +52,11 @@ impl<'a> LineWriter<'a> {
     pub(super) fn election(self, after: &PartitionState) -> Option<Decision> {
         let text = self.text;
         let is_available = |id: &BrokerId| {
-            !self.event.cause.is_true(Quantity::Fenced(*id))
-                && !self
-                    .event
-                    .cause
-                    .is_true(Quantity::InControlledShutdown(*id))
+            !self.cause().is_true(Quantity::Fenced(*id))
+                && !self.cause().is_true(Quantity::InControlledShutdown(*id))
         };
 
-        let line = match (self.event.cause.rule, after.leader) {
+        let line = match (self.cause().rule, after.leader) {
             (Rule::ElectFromIsr, Some(broker)) => {
                 say!(text, DecisionElectFromIsr, isr = after.isr, broker)
             }
@@ -75,8 +72,7 @@ impl<'a> LineWriter<'a> {
             }
             (Rule::ElectLastKnownLeader, Some(broker)) => {
                 let last = self
-                    .event
-                    .cause
+                    .cause()
                     .brokers(Quantity::LastKnownElr)?
                     .iter()
                     .next()?;
@@ -98,7 +94,7 @@ impl<'a> LineWriter<'a> {
             "ISR".to_owned()
         };
 
-        if self.event.cause.is_true(Quantity::UncleanElection) {
+        if self.cause().is_true(Quantity::UncleanElection) {
             say!(self.text, DecisionElectUnclean, set, broker)
         } else {
             say!(self.text, DecisionElectForced, set, broker)
@@ -185,7 +181,7 @@ impl<'a> LineWriter<'a> {
         // The ELR is updated before the election, so a leader that is elected from it does not
         // count.
         let n = after.isr.minus(&before.elr).len();
-        let min = self.event.cause.count(Quantity::MinIsr)?;
+        let min = self.cause().count(Quantity::MinIsr)?;
         Some(of_controller(say!(
             self.text,
             DecisionJoinElr,

@@ -13,7 +13,7 @@ use super::{Decision, LineWriter, marked_if, time_and_limit, with_lower_marked};
 
 impl LineWriter<'_> {
     pub(super) fn hw(self, broker: BrokerId, hw: Offset) -> Option<Decision> {
-        let (reveals, line): (&[Mask], _) = match self.event.cause.rule {
+        let (reveals, line): (&[Mask], _) = match self.cause().rule {
             Rule::LeaderHw => {
                 let list = self.known_leos(broker)?;
                 let line = if matches!(self.event.kind, EventKind::HwHeld { .. }) {
@@ -24,19 +24,15 @@ impl LineWriter<'_> {
                 (&[Mask::LeaderHw, Mask::LeaderLeo, Mask::ReportedLeo], line)
             }
             Rule::HwFreeze => {
-                let n = self
-                    .event
-                    .cause
-                    .brokers(Quantity::CommittedIsr(broker))?
-                    .len();
+                let n = self.cause().brokers(Quantity::CommittedIsr(broker))?.len();
                 let min = self.min_isr(broker)?;
                 let line = say!(self.text, DecisionHwBelowMinIsr, n, min, hw);
                 (&[Mask::LeaderHw, Mask::Isr], line)
             }
             Rule::FollowerHw => {
                 let [leader, leo] = with_lower_marked(
-                    self.event.cause.offset(Quantity::ResponseHw)?,
-                    self.event.cause.offset(Quantity::Leo(broker))?,
+                    self.cause().offset(Quantity::ResponseHw)?,
+                    self.cause().offset(Quantity::Leo(broker))?,
                 );
                 let line = say!(self.text, DecisionFollowerHw, leader, leo, hw);
                 (&[Mask::LeaderHw, Mask::FollowerHw, Mask::FollowerLeo], line)
@@ -48,11 +44,11 @@ impl LineWriter<'_> {
 
     /// Lists the LEOs that limit the leader's HW, with the lowest marked.
     fn known_leos(self, leader: BrokerId) -> Option<String> {
-        let own = self.event.cause.offset(Quantity::Leo(leader))?;
+        let own = self.cause().offset(Quantity::Leo(leader))?;
         let mut followers = Vec::new();
-        for number in &self.event.cause.numbers {
+        for number in &self.cause().numbers {
             if let Quantity::FollowerLeo { follower, .. } = number.quantity {
-                followers.push((follower, self.event.cause.offset(number.quantity)));
+                followers.push((follower, self.cause().offset(number.quantity)));
             }
         }
 
@@ -103,26 +99,18 @@ impl LineWriter<'_> {
 
     pub(super) fn isr_shrink(self, leader: BrokerId, removed: &BrokerSet) -> Option<Decision> {
         // Before KIP-16, the reason may be a number of records instead.
-        if self
-            .run
-            .scenario
-            .settings
-            .rules
-            .replica_lag_max_messages
-            .is_some()
-        {
+        if self.rules().replica_lag_max_messages.is_some() {
             return None;
         }
 
         let caught_up = |follower| {
-            self.event
-                .cause
+            self.cause()
                 .millis(Quantity::LastCaughtUp { leader, follower })
         };
         let latest = removed.iter().filter_map(caught_up).max()?;
         let [time, limit] = time_and_limit(
             self.event.at.since(latest),
-            self.event.cause.millis(Quantity::LagTimeMax)?,
+            self.cause().millis(Quantity::LagTimeMax)?,
         );
 
         let brokers = arg::broker_list(removed);
@@ -132,14 +120,13 @@ impl LineWriter<'_> {
 
     pub(super) fn isr_expansion(self, leader: BrokerId, follower: BrokerId) -> Option<Decision> {
         let leo = self
-            .event
-            .cause
+            .cause()
             .offset(Quantity::FollowerLeo { leader, follower })?;
-        let hw = self.event.cause.offset(Quantity::Hw(leader))?;
-        let start = self.event.cause.offset(Quantity::EpochStart(leader))?;
+        let hw = self.cause().offset(Quantity::Hw(leader))?;
+        let start = self.cause().offset(Quantity::EpochStart(leader))?;
 
         // The follower must reach both offsets, so the line names the higher.
-        let line = if self.run.scenario.settings.rules.epoch_start_rule && start > hw {
+        let line = if self.rules().epoch_start_rule && start > hw {
             say!(
                 self.text,
                 DecisionExpandAtEpoch,

@@ -13,14 +13,14 @@ const OWN_OFFSETS: &[Mask] = &[Mask::FollowerHw, Mask::FollowerLeo];
 
 impl LineWriter<'_> {
     pub(super) fn truncation(self, broker: BrokerId, to: Offset) -> Option<Decision> {
-        match self.event.cause.rule {
+        match self.cause().rule {
             // The values are in the `Diverged` event, which comes directly before.
             Rule::FollowerTruncate => {
                 let event = self.earlier().next()?;
                 LineWriter { event, ..self }.divergence(broker, to)
             }
             Rule::TruncateToHw => {
-                let hw = self.event.cause.offset(Quantity::Hw(broker))?;
+                let hw = self.cause().offset(Quantity::Hw(broker))?;
                 let line = say!(self.text, DecisionTruncateToHw, hw, to);
                 Some(Decision::of_broker(broker, OWN_OFFSETS, line))
             }
@@ -29,9 +29,9 @@ impl LineWriter<'_> {
     }
 
     pub(super) fn divergence(self, broker: BrokerId, to: Offset) -> Option<Decision> {
-        let leader_end = self.event.cause.offset(Quantity::DivergingEnd)?;
-        let own_end = self.event.cause.offset(Quantity::OwnEpochEnd);
-        let epoch = self.event.cause.value(Quantity::DivergingEpoch)?;
+        let leader_end = self.cause().offset(Quantity::DivergingEnd)?;
+        let own_end = self.cause().offset(Quantity::OwnEpochEnd);
+        let epoch = self.cause().value(Quantity::DivergingEpoch)?;
 
         // A follower that lacks the leader's epoch ignores the leader's offset, and asks again.
         if to > leader_end {
@@ -43,7 +43,7 @@ impl LineWriter<'_> {
         } else {
             say!(self.text, DecisionTruncate, to)
         };
-        let names_epoch = self.run.scenario.settings.rules.truncation != Truncation::LeaderEpoch;
+        let names_epoch = self.rules().truncation != Truncation::LeaderEpoch;
         let line = if names_epoch
             && let (Value::LeaderEpoch(Some(epoch)), Some(own_end)) = (epoch, own_end)
         {
@@ -52,7 +52,7 @@ impl LineWriter<'_> {
         } else {
             // Before KIP-279 the response names no epoch, so the follower can only compare its LEO.
             let [leader, leo] =
-                with_lower_marked(leader_end, self.event.cause.offset(Quantity::Leo(broker))?);
+                with_lower_marked(leader_end, self.cause().offset(Quantity::Leo(broker))?);
             say!(self.text, DecisionUnnamedEpochEnds, leader, leo, result)
         };
         Some(Decision::of_broker(
@@ -65,7 +65,7 @@ impl LineWriter<'_> {
     /// A truncation to the HW that removes nothing has no event, so this line belongs to the change
     /// of role.
     pub(super) fn nothing_above_hw(self, follower: BrokerId) -> Option<Decision> {
-        if self.run.scenario.settings.rules.truncation != Truncation::HighWatermark {
+        if self.rules().truncation != Truncation::HighWatermark {
             return None;
         }
 

@@ -17,7 +17,7 @@ use super::{Decision, LineWriter};
 impl LineWriter<'_> {
     pub(super) fn acceptance(self, leader: BrokerId, send: SendId) -> Option<Decision> {
         let record = self.record_names(send)?;
-        let &Value::Acks(acks) = self.event.cause.value(Quantity::Acks)? else {
+        let &Value::Acks(acks) = self.cause().value(Quantity::Acks)? else {
             return None;
         };
 
@@ -26,11 +26,7 @@ impl LineWriter<'_> {
             return Some(Decision::of_broker(leader, &[], line));
         }
 
-        let n = self
-            .event
-            .cause
-            .brokers(Quantity::CommittedIsr(leader))?
-            .len();
+        let n = self.cause().brokers(Quantity::CommittedIsr(leader))?.len();
         let min = self.min_isr(leader)?;
         let line = say!(self.text, DecisionAccept, n, min, record);
         Some(Decision::of_broker(leader, &[Mask::Isr], line))
@@ -39,16 +35,15 @@ impl LineWriter<'_> {
     pub(super) fn response(self, leader: BrokerId, send: SendId) -> Option<Decision> {
         let text = self.text;
         let record = self.record_names(send)?;
-        let hw = self.event.cause.offset(Quantity::Hw(leader));
-        let in_sync = self.event.cause.count(Quantity::IsrSize);
+        let hw = self.cause().offset(Quantity::Hw(leader));
+        let in_sync = self.cause().count(Quantity::IsrSize);
         // The required offset is the end of the batch, but the picture numbers its records.
         let last = self
-            .event
-            .cause
+            .cause()
             .offset(Quantity::RequiredOffset)
             .map(|end| end.0.saturating_sub(1));
 
-        let (reveals, line): (&[Mask], _) = match self.event.cause.rule {
+        let (reveals, line): (&[Mask], _) = match self.cause().rule {
             Rule::AcksNone => (&[Mask::Producer], say!(text, DecisionNoResponse, record)),
             Rule::AcksLeader => (&[Mask::Producer], say!(text, DecisionAckNow, record)),
             Rule::AcksAll => (
@@ -92,7 +87,7 @@ impl LineWriter<'_> {
     pub(super) fn sequence_check(self) -> Option<Decision> {
         let (leader, line) = match self.event.kind {
             EventKind::DuplicateRecognised { broker, .. } => {
-                let sequence = self.event.cause.count(Quantity::Sequence)?;
+                let sequence = self.cause().count(Quantity::Sequence)?;
                 (broker, say!(self.text, DecisionDuplicate, sequence))
             }
             EventKind::Appended {
