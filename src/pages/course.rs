@@ -17,6 +17,7 @@ pub use draft::StaticPageAnswers;
 use highwater_lessons::content::Page;
 use leptos::prelude::*;
 
+use crate::browser::{IS_IN_BROWSER, root};
 use challenge::ChallengePage;
 use index::IndexPage;
 use lesson::LessonPage;
@@ -57,5 +58,24 @@ pub fn CoursePage(
 /// Whether a lesson or challenge has its picture within its text, instead of beside it. The width
 /// is that of `lesson.css`.
 fn has_one_column() -> bool {
-    crate::browser::root::matches_media("(max-width: 959px)")
+    root::matches_media("(max-width: 959px)")
+}
+
+/// Whether the page is embedded in a frame.
+fn is_framed() -> bool {
+    IS_IN_BROWSER && root::attribute("data-embed").is_some()
+}
+
+/// Calls `act` each time that `condition` turns true, once the change has been rendered.
+fn when_true(
+    condition: impl Fn() -> bool + Send + Sync + 'static,
+    act: impl Fn() + Copy + 'static,
+) {
+    let condition = Memo::new(move |_| condition());
+    let on_change = move |holds: &bool, _: Option<&bool>, _| {
+        if *holds {
+            request_animation_frame(act);
+        }
+    };
+    Effect::watch(move || condition.get(), on_change, false);
 }

@@ -27,8 +27,7 @@ pub fn Title(chapter: String, title: String) -> impl IntoView {
 /// The `target` attribute for a link to another page: `_blank` if this page is embedded in a frame,
 /// otherwise `None`.
 pub fn link_target_attribute() -> Option<&'static str> {
-    let embedded = IS_IN_BROWSER && crate::browser::root::attribute("data-embed").is_some();
-    embedded.then_some("_blank")
+    super::is_framed().then_some("_blank")
 }
 
 /// A link to the next page, styled as the main button while `recommend` is true.

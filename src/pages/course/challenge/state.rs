@@ -14,6 +14,7 @@ use leptos::prelude::*;
 use crate::browser::root::prefers_reduced_motion;
 use crate::browser::{history, root};
 use crate::i18n::use_text;
+use crate::pages::course::is_framed;
 use crate::pages::course::progress::{SavedProgress, use_progress};
 use crate::store::Lab;
 
@@ -200,7 +201,7 @@ impl Game {
     fn simulate_and_update_url(self, attempt: Attempt) {
         self.errors.set(Vec::new());
         self.simulate_attempt(attempt);
-        if root::attribute("data-embed").is_none() {
+        if !is_framed() {
             history::write(Some(EDITED_STATE), Some(&self.url()), false);
         }
     }

@@ -15,6 +15,7 @@ use crate::browser::observe::use_on_screen;
 use crate::browser::{focus, scroll};
 use crate::i18n::use_text;
 use crate::pages::course::prose::{Fold, Prose, inline, link_target_attribute};
+use crate::pages::course::when_true;
 
 const HEADING_ID: &str = "experiment";
 
@@ -91,24 +92,18 @@ pub fn ExperimentSection(
 /// When playback pauses, scrolls to the toggles if the task has any, and otherwise to the result.
 /// A flip scrolls nothing, because its effect is in the answer.
 fn reveal_next_part(task: Task) {
-    let has_paused = Memo::new(move |_| task.stage.get() != Stage::Clicking);
-    let reveal = move |has_paused: &bool, _: Option<&bool>, _| {
-        if !has_paused {
-            return;
-        }
-        let parts: &[&str] = if task.setup.read_value().toggles.is_empty() {
-            &[RESULT_SELECTOR]
-        } else {
-            &[
-                ".experiment .toggles",
-                ".experiment :is(.verdict, .lab-answer)",
-                ".experiment-status",
-            ]
-        };
-        // The fold renders its content a frame after it has opened.
-        request_animation_frame(move || request_animation_frame(move || scroll::to_each(parts)));
+    let parts: &[&str] = if task.setup.read_value().toggles.is_empty() {
+        &[RESULT_SELECTOR]
+    } else {
+        &[
+            ".experiment .toggles",
+            ".experiment :is(.verdict, .lab-answer)",
+            ".experiment-status",
+        ]
     };
-    Effect::watch(move || has_paused.get(), reveal, false);
+    // The fold renders its content a frame after it has opened.
+    let reveal = move || request_animation_frame(move || scroll::to_each(parts));
+    when_true(move || task.stage.get() != Stage::Clicking, reveal);
 }
 
 /// The link from the last step down to the experiment. Follow it with [`scroll_to_experiment`].

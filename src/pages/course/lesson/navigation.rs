@@ -5,11 +5,11 @@ use highwater_lessons::address::{self, Address, ReturnPage};
 use highwater_lessons::content::Lesson;
 use leptos::ev;
 use leptos::prelude::*;
-use wasm_bindgen::JsValue;
 
 use crate::browser::observe::on_window;
-use crate::browser::{IS_IN_BROWSER, focus, root};
+use crate::browser::{IS_IN_BROWSER, focus, history, root};
 use crate::i18n::use_text;
+use crate::pages::course::is_framed;
 use crate::pages::course::progress::{SavedProgress, use_progress};
 
 #[derive(Clone, Copy)]
@@ -25,17 +25,13 @@ impl Navigator {
         let lesson = StoredValue::new(lesson);
 
         let read = move || {
-            let [search, hash] = if IS_IN_BROWSER {
-                [location().search(), location().hash()].map(Result::unwrap_or_default)
-            } else {
-                Default::default()
-            };
-            Address::read(&search, &hash, &lesson.read_value().steps, text)
+            let hash = IS_IN_BROWSER.then(history::fragment).unwrap_or_default();
+            Address::read(&root::query(), &hash, &lesson.read_value().steps, text)
         };
         let address = RwSignal::new(read());
         on_window(ev::popstate, move |_| {
             // The skip link changes the fragment too.
-            if location().hash().as_deref() != Ok("#main") {
+            if history::fragment() != "#main" {
                 address.set(read());
             }
         });
@@ -80,7 +76,7 @@ impl Navigator {
     /// step that is shown alone and the static page have them inline.
     pub fn has_bar(self) -> bool {
         IS_IN_BROWSER
-            && root::attribute("data-embed").is_none()
+            && !is_framed()
             && self.address.try_with_untracked(|it| it.only) == Some(false)
     }
 
@@ -112,11 +108,8 @@ impl Navigator {
         }
         event.prevent_default();
 
-        let url = address::query_for_step(&location().search().unwrap_or_default(), step, retry);
-        // A sandboxed frame may not change its URL. The step changes anyway.
-        let _ = window()
-            .history()
-            .and_then(|history| history.push_state_with_url(&JsValue::NULL, "", Some(&url)));
+        let url = address::query_for_step(&root::query(), step, retry);
+        history::write(None, Some(&url), true);
 
         self.address.set(Address {
             step,

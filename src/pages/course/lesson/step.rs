@@ -27,8 +27,8 @@ use crate::browser::{IS_IN_BROWSER, focus};
 use crate::components::cluster::ClusterOverrides;
 use crate::components::footer::Footer;
 use crate::i18n::use_text;
-use crate::pages::course::has_one_column;
 use crate::pages::course::prose::{Prose, Trace, inline};
+use crate::pages::course::{has_one_column, when_true};
 
 #[component]
 pub fn Step(navigator: Navigator, number: usize) -> impl IntoView {
@@ -106,7 +106,11 @@ pub fn Step(navigator: Navigator, number: usize) -> impl IntoView {
     };
 
     let controls = StepControls::new(navigator, number, player, answer, started);
-    focus_main_button_on_answer(unanswered);
+    // An answer disables the question's choices, which may have the focus.
+    when_true(
+        move || !unanswered.get(),
+        || focus::first_of(&[MAIN_BUTTON]),
+    );
 
     let in_sandbox = RwSignal::new(false);
     let after_answer = asked
@@ -232,14 +236,4 @@ fn caption_and_bar(
         <Show when=move || !holds_actions.get()>{actions()}</Show>
     };
     (on_stage.into(), in_bar.into_any())
-}
-
-/// Moves the focus on from the question, whose choices an answer disables.
-fn focus_main_button_on_answer(unanswered: Memo<bool>) {
-    let on_change = move |unanswered: &bool, _: Option<&bool>, _| {
-        if !unanswered {
-            request_animation_frame(|| focus::first_of(&[MAIN_BUTTON]));
-        }
-    };
-    Effect::watch(move || unanswered.get(), on_change, false);
 }

@@ -5,9 +5,9 @@ use leptos::prelude::*;
 
 use super::WalkthroughPlayer;
 use crate::browser::observe::on_window;
-use crate::browser::{focus, root, scroll};
-use crate::pages::course::has_one_column;
+use crate::browser::{focus, scroll};
 use crate::pages::course::lesson::bar::MAIN_BUTTON;
+use crate::pages::course::{has_one_column, is_framed, when_true};
 
 /// The room in px that scrolling leaves around an element.
 const MARGIN: f64 = 4.0;
@@ -77,24 +77,6 @@ fn use_reveal() -> impl Fn(Selectors) + Copy + 'static {
         }
     });
     reveal
-}
-
-/// Calls `act` each time that `condition` turns true, once the change has been rendered.
-fn when_true(
-    condition: impl Fn() -> bool + Send + Sync + 'static,
-    act: impl Fn() + Copy + 'static,
-) {
-    let condition = Memo::new(move |_| condition());
-    let on_change = move |holds: &bool, _: Option<&bool>, _| {
-        if *holds {
-            request_animation_frame(act);
-        }
-    };
-    Effect::watch(move || condition.get(), on_change, false);
-}
-
-fn is_framed() -> bool {
-    root::attribute("data-embed").is_some()
 }
 
 /// Scrolls to the picture of the sentence at `index`. Where the screen is too short for
