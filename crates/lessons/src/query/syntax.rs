@@ -94,28 +94,6 @@ pub enum Direction {
     Response,
 }
 
-impl Quantity {
-    /// Whether the value depends on the text after `of`.
-    fn takes_argument(&self) -> bool {
-        match self {
-            Quantity::Cluster(_) | Quantity::Records(_) => false,
-            Quantity::Replica(..)
-            | Quantity::Count(_)
-            | Quantity::FetchField(..)
-            | Quantity::Outcome(_)
-            | Quantity::Metric(..) => true,
-            Quantity::Run(value) => matches!(
-                value,
-                RunValue::Time(_)
-                    | RunValue::Reply(_)
-                    | RunValue::Offset(_)
-                    | RunValue::Describe(_)
-                    | RunValue::Logged(..)
-            ),
-        }
-    }
-}
-
 impl Query {
     pub fn text(&self) -> &str {
         &self.text
@@ -147,15 +125,14 @@ impl FromStr for Query {
 
     fn from_str(text: &str) -> Result<Query, Mismatch> {
         let (name, of) = text.split_once(" of ").unwrap_or((text, ""));
-        let quantity = match (name.trim(), of.trim()) {
-            ("count" | "size", set) => Quantity::Count(Box::new(set.parse()?)),
-            (name, of) => quantity(name, of).ok_or_else(|| invalid(text))?,
+        let (name, of) = (name.trim(), of.trim());
+        let quantity = match name {
+            "count" | "size" => Quantity::Count(Box::new(of.parse()?)),
+            _ => parse_quantity(name, of).ok_or_else(|| invalid(text))?,
         };
-        if !of.trim().is_empty() && !quantity.takes_argument() {
-            return Err(Mismatch::new(
-                text,
-                format!("`{}` without `of`", name.trim()),
-            ));
+        // An argument that changes nothing would be ignored silently.
+        if !of.is_empty() && parse_quantity(name, "").as_ref() == Some(&quantity) {
+            return Err(Mismatch::new(text, format!("`{name}` without `of`")));
         }
 
         let text = text.to_owned();
@@ -178,7 +155,7 @@ impl From<Query> for String {
 }
 
 /// Parses `NAME of OWNER`. `of` is empty for a query without an owner.
-fn quantity(name: &str, of: &str) -> Option<Quantity> {
+fn parse_quantity(name: &str, of: &str) -> Option<Quantity> {
     let broker = of.parse().ok().map(BrokerId);
     let broker_or =
         |word: &str, node: Node| broker.map(Node::Broker).or((of == word).then_some(node));
