@@ -15,7 +15,7 @@ use toml::Spanned;
 use super::claim::{self, Runs};
 use super::diagnostic::Source;
 use super::offset_choices::offset_choices;
-use super::spec::{Ask, Expression};
+use super::spec::{self, Ask, Expression};
 use crate::query::eval::{self, OUTCOMES, outcome_word};
 use crate::query::{Fact, Mismatch, Query, Value, anchor, fetch, value};
 
@@ -169,7 +169,7 @@ pub fn resolve(
     let (kind, choices, decided) = Builder {
         result,
         at,
-        among: &ask.among,
+        among: spec::words(&ask.among),
     }
     .build(table, source)?;
     if decided <= until {
@@ -211,7 +211,7 @@ struct Builder<'a> {
     result: &'a RunResult,
     at: Instant,
     /// The choices that the author listed, if any.
-    among: &'a [Expression],
+    among: Vec<&'a str>,
 }
 
 fn candidate(pick: ChoiceValue, correct: bool) -> Candidate {
@@ -262,11 +262,11 @@ impl Builder<'_> {
     }
 
     fn which_record_question(&self, text: &str) -> Result<BuiltQuestion, Mismatch> {
-        let records: Vec<&RecordVerdict> = match self.among {
+        let records: Vec<&RecordVerdict> = match &self.among[..] {
             [] => self.result.verdict.records.iter().collect(),
             names => names
                 .iter()
-                .map(|name| anchor::record(self.result, name.get_ref()))
+                .map(|name| anchor::record(self.result, name))
                 .collect::<Result<_, _>>()?,
         };
 
@@ -357,13 +357,12 @@ impl Builder<'_> {
         let Value::Millis(actual) = eval::value(self.result, self.at, &query)? else {
             return Err(Mismatch::new(text, "a query for a duration"));
         };
-        let read = |word: &String| {
-            time::read(word).ok_or_else(|| Mismatch::new(word, "a time such as `2s`"))
-        };
+        let read =
+            |word: &str| time::read(word).ok_or_else(|| Mismatch::new(word, "a time such as `2s`"));
         let guesses = self
             .among
             .iter()
-            .map(|word| read(word.get_ref()))
+            .map(|word| read(word))
             .collect::<Result<Vec<_>, _>>()?;
 
         let distance = |guess: &Millis| guess.0.abs_diff(actual.0);
@@ -383,21 +382,16 @@ impl Builder<'_> {
         actual: &str,
         check: impl Fn(&str) -> Result<(), Mismatch>,
     ) -> Result<Vec<Candidate>, Mismatch> {
-        let words: Vec<&str> = self
-            .among
-            .iter()
-            .map(|word| word.get_ref().as_str())
-            .collect();
-        if !words.contains(&actual) {
+        if !self.among.contains(&actual) {
             return Err(Mismatch::new(
-                words.join(", "),
+                self.among.join(", "),
                 format!("`among` to include the answer, `{actual}`"),
             ));
         }
 
-        words
-            .into_iter()
-            .map(|word| {
+        self.among
+            .iter()
+            .map(|&word| {
                 check(word)?;
                 Ok(candidate(
                     ChoiceValue::Literal(word.to_owned()),
@@ -408,10 +402,7 @@ impl Builder<'_> {
     }
 
     fn order_question(&self, events: &[Expression]) -> Result<BuiltQuestion, Mismatch> {
-        let names: Vec<&str> = events
-            .iter()
-            .map(|event| event.get_ref().as_str())
-            .collect();
+        let names = spec::words(events);
         let ids = names
             .iter()
             .map(|name| anchor::event(self.result, name))
@@ -448,7 +439,7 @@ impl Builder<'_> {
         };
 
         let settings = &self.result.run.scenario.settings;
-        let read = |word: &String| {
+        let read = |word: &str| {
             let known = settings
                 .brokers
                 .iter()
@@ -456,11 +447,11 @@ impl Builder<'_> {
                 .find(|id| word.parse() == Ok(id.0));
             known.ok_or_else(|| Mismatch::new(word, "a broker of the cluster"))
         };
-        let offered = match self.among {
+        let offered = match &self.among[..] {
             [] => settings.replicas.clone(),
             words => words
                 .iter()
-                .map(|word| read(word.get_ref()))
+                .map(|word| read(word))
                 .collect::<Result<_, _>>()?,
         };
 

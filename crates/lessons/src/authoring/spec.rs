@@ -11,6 +11,11 @@ use crate::clip::View;
 /// An expression with its position, for error messages.
 pub type Expression = Spanned<String>;
 
+/// The expressions without their positions.
+pub fn words(list: &[Expression]) -> Vec<&str> {
+    list.iter().map(|word| word.get_ref().as_str()).collect()
+}
+
 /// A text in every language.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
