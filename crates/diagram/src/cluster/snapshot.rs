@@ -72,7 +72,7 @@ pub struct Replica {
     pub hw: Offset,
     /// The broker's log end offset.
     pub leo: Offset,
-    /// The broker's LEO according to the leader: the offset of its last fetch.
+    /// The broker's LEO according to the leader, if that is below `leo`.
     pub reported_leo: Option<Offset>,
     /// The broker's log, split into cells. The cells cover the same offset ranges in every replica.
     /// Empty if the broker never holds a replica, or has a record row instead.
@@ -91,12 +91,6 @@ impl Replica {
     ) -> Replica {
         let node = Node::Broker(broker.id);
         let registration = simulation.cluster.controller.brokers.get(&broker.id);
-        let cluster = &simulation.cluster;
-        let leader = cluster
-            .controller
-            .partition
-            .leader
-            .and_then(|id| cluster.broker(id)?.leader());
 
         Replica {
             id: broker.id,
@@ -126,7 +120,7 @@ impl Replica {
             always_shows_lso: broker.leader().is_some() && has_transactions(run),
             hw: broker.hw().min(broker.leo()),
             leo: broker.leo(),
-            reported_leo: leader.and_then(|leader| leader.followers.get(&broker.id)?.leo),
+            reported_leo: outdated_leo(&simulation.cluster, broker),
             cells: Vec::new(),
             has_log,
         }
@@ -225,6 +219,14 @@ pub struct ClusterSnapshot {
     cell_facts: Option<RecordRows>,
     /// Whether the snapshot is for the stage, which has one line and one label for each node.
     pub is_stage: bool,
+}
+
+/// A follower's LEO according to the leader, if the follower has appended records since its last
+/// fetch. The leader computes the HW from that LEO, so it explains a HW below every log's end.
+pub(crate) fn outdated_leo(cluster: &Cluster, follower: &Broker) -> Option<Offset> {
+    let leader = cluster.broker(cluster.controller.partition.leader?)?;
+    let reported = leader.leader()?.followers.get(&follower.id)?.leo;
+    reported.filter(|leo| *leo < follower.leo())
 }
 
 /// The in-sync followers that have not reported the LEO that the oldest pending write requires.

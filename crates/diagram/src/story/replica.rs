@@ -9,6 +9,7 @@ use highwater_summary::{BrokerFault, ReplicaRole};
 
 use super::context::SceneContext;
 use super::{HwLagBar, ReplicaCell, log};
+use crate::cluster::outdated_leo;
 use crate::marks::{Fill, Line};
 use crate::part::FigurePart;
 use crate::steps::labels::{fault_label, hw_lag_label};
@@ -95,6 +96,7 @@ fn replica_cell(context: &SceneContext<'_>, cluster: &Cluster, broker: &Broker) 
         None => role,
     };
 
+    let shows_fetches = context.input.scenes.fetch_rows() == FetchRows::Each;
     ReplicaCell {
         line,
         fill: if is_up {
@@ -110,32 +112,18 @@ fn replica_cell(context: &SceneContext<'_>, cluster: &Cluster, broker: &Broker) 
         } else {
             String::new()
         },
-        reported_leo: describe_reported_leo(context, cluster, broker).unwrap_or_default(),
+        reported_leo: match outdated_leo(cluster, broker) {
+            Some(offset) if broker.is_up() && shows_fetches => {
+                say!(text, ClusterReportedLeo, offset).replace("LEO ", "LEO\u{a0}")
+            }
+            _ => String::new(),
+        },
         lag: if context.parts.has(FigurePart::Lateness) && context.shows_times() {
             hw_lag_bar(context, broker.id, stall.is_some())
         } else {
             None
         },
     }
-}
-
-/// Says what the leader knows of a follower that has fetched records but not reported them yet. The
-/// leader computes the HW from that LEO, so it explains a HW below every log's end.
-fn describe_reported_leo(
-    context: &SceneContext<'_>,
-    cluster: &Cluster,
-    follower: &Broker,
-) -> Option<String> {
-    if context.input.scenes.fetch_rows() != FetchRows::Each || !follower.is_up() {
-        return None;
-    }
-
-    let leader = cluster
-        .broker(cluster.controller.partition.leader?)?
-        .leader()?;
-    let offset = leader.followers.get(&follower.id)?.leo?;
-    let words = || say!(context.text, ClusterReportedLeo, offset).replace("LEO ", "LEO\u{a0}");
-    (offset < follower.leo()).then(words)
 }
 
 /// Shows the follower's longest wait for one HW. Only waits that began in this scene count, so that

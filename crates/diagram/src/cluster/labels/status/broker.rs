@@ -168,8 +168,7 @@ fn state_labels(
         .collect()
 }
 
-/// "leader sees LEO 2", for a paused or slow follower whose log is longer than it last reported. The leader
-/// computes the HW from the reported LEO, so the label explains why the HW does not advance.
+/// "leader sees LEO 2", for a paused or slow follower whose log is longer than it last reported.
 pub fn reported_leo_label(
     text: &Text,
     snapshot: &ClusterSnapshot,
@@ -186,7 +185,7 @@ pub fn reported_leo_label(
         return None;
     }
 
-    let offset = replica.reported_leo.filter(|leo| *leo < replica.leo)?;
+    let offset = replica.reported_leo?;
     let words = say!(text, ClusterReportedLeo, offset);
     Some(Tone::Quiet.label(words).term("leo"))
 }
