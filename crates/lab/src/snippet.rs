@@ -66,6 +66,8 @@ pub struct Embed {
     is_recording: bool,
     /// The gallery figure whose ready-made picture serves as the placeholder.
     gallery_id: Option<String>,
+    /// Whether the browser loads the placeholder's picture only once it is shown.
+    is_picture_lazy: bool,
     alt: String,
     /// The figure's results as lines of text, shown until the widget has loaded.
     summary: Vec<String>,
@@ -101,6 +103,7 @@ impl Embed {
             measured: None,
             is_recording: matches!(view.content, link::Content::Recording(_)),
             gallery_id: None,
+            is_picture_lazy: false,
             alt: String::new(),
             summary: Vec::new(),
             form,

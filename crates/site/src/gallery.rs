@@ -58,7 +58,7 @@ fn insert_example_post_figures(
         fs::read_to_string(site.path(&path)).with_context(|| format!("cannot read {path}"))?;
     for figure in figures {
         let marker = format!("<!-- figure {} -->", figure.id);
-        post = post.replace(&marker, &figure.snippet_html(site::text(locale), SITE_ROOT));
+        post = post.replace(&marker, &figure.embed(site::text(locale), SITE_ROOT).code());
     }
 
     ensure!(

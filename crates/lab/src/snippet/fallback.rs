@@ -38,6 +38,13 @@ impl Embed {
         Embed { gallery_id, ..self }
     }
 
+    /// Suits a page that hides the figure at first. Browsers download even a hidden picture unless
+    /// it is lazy.
+    pub fn with_lazy_picture(mut self) -> Embed {
+        self.is_picture_lazy = true;
+        self
+    }
+
     /// Fills in the text that substitutes for the widget: the picture's alt text or, for a run
     /// without a picture, a summary.
     pub fn with_fallback_text(mut self, session: &Session, text: &Text) -> Embed {
@@ -136,7 +143,10 @@ impl Embed {
 
     fn fallback_picture_html(&self, height: &str) -> Option<String> {
         let platform = self.form.platform;
-        let img = platform.img_tag_start();
+        let mut img = platform.img_tag_start().to_owned();
+        if self.is_picture_lazy {
+            img += r#" loading="lazy""#;
+        }
         let alt = platform.escape_attribute(&self.alt);
 
         if self.needs_published_picture() {

@@ -203,12 +203,11 @@ impl GalleryFigure {
         self.form.figure.heading.clone()
     }
 
-    /// Returns the HTML snippet that embeds the figure. `root` is the site root, relative to the
-    /// embedding page.
-    pub fn snippet_html(&self, text: &Text, root: &str) -> String {
+    /// The figure as a page embeds it. `root` is the site root, relative to that page.
+    pub fn embed(&self, text: &Text, root: &str) -> Embed {
         let embed = Embed::new(&self.session, text, root, self.form.clone());
         let embed = embed.with_gallery_picture(&self.id);
-        embed.with_fallback_text(&self.session, text).code()
+        embed.with_fallback_text(&self.session, text)
     }
 
     /// Draws the snippet's fallback image as SVG, at a phone's width if `narrow` and otherwise at a

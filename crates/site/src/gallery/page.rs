@@ -28,32 +28,15 @@ pub fn write(site: &Site, locale: Locale, translations: &[Vec<GalleryFigure>]) -
     };
     let example = format!("{SITE_ROOT}embed-examples/{}/", locale.folder());
 
-    let mut entries = Vec::new();
-    for (index, figure) in translations[locale as usize].iter().enumerate() {
-        let queries: Vec<&str> = translations.iter().map(|all| &*all[index].query).collect();
-        let item = GalleryItem {
-            id: figure.id.clone(),
-            queries: queries.join(" "),
-            step: figure.form.lesson.clone(),
-        };
-        // Browsers download even a hidden picture unless it is lazy.
-        let snippet = figure.snippet_html(text, SITE_ROOT);
-        let snippet = snippet.replace("<img ", r#"<img loading="lazy" "#);
-        entries.push(Entry {
-            index,
-            subject: figure.subject,
-            heading: figure.heading(),
-            is_story: figure.form.has_story(),
-            snippet,
-            item_json: serde_json::to_string(&item)?,
-            item,
-        });
-    }
+    let figures = &translations[locale as usize];
 
     site.write_page(page, move || {
-        let subjects = entries.chunk_by(|a, b| a.subject == b.subject);
+        let subjects = figures.chunk_by(|a, b| a.subject == b.subject);
         let groups = subjects.map(|group| tile_group(text, group)).collect_view();
-        let sections = entries.into_iter().map(|entry| entry.section(text));
+        let sections = figures.iter().enumerate().map(|(index, figure)| {
+let queries: Vec<&str> = translations.iter().map(|all| &*all[index].query).collect();
+section(text, figure, index, &queries)
+});
 
         view! {
             <main class="gallery" id="main">
@@ -80,13 +63,13 @@ pub fn write(site: &Site, locale: Locale, translations: &[Vec<GalleryFigure>]) -
     })
 }
 
-/// The title and the tiles of `entries`, which share a subject.
-fn tile_group(text: &Text, entries: &[Entry]) -> Option<impl IntoView + use<>> {
-    let subject = entries.first()?.subject;
+/// The title and the tiles of `figures`, which share a subject.
+fn tile_group(text: &Text, figures: &[GalleryFigure]) -> Option<impl IntoView + use<>> {
+    let subject = figures.first()?.subject;
     let title = subject.title(text);
     let is_walkthroughs = subject == Subject::Walkthroughs;
     let intro = is_walkthroughs.then(|| say!(text, GalleryWalkthroughsIntro));
-    let tiles = entries.iter().map(|entry| entry.tile(text)).collect_view();
+    let tiles = figures.iter().map(|it| tile(text, it)).collect_view();
 
     Some(view! {
         <h2 id=is_walkthroughs.then_some("walkthroughs")>{title.clone()}</h2>
@@ -95,73 +78,64 @@ fn tile_group(text: &Text, entries: &[Entry]) -> Option<impl IntoView + use<>> {
     })
 }
 
-/// A figure or a walkthrough.
-struct Entry {
-    /// The position among all figures and walkthroughs, which identifies the section's buttons.
-    index: usize,
-    subject: Subject,
-    heading: String,
-    is_story: bool,
-    snippet: String,
-    item: GalleryItem,
-    /// `item` as JSON, from which the app rebuilds the buttons in the browser.
-    item_json: String,
+/// `src/boot/gallery.js` repeats the prefix.
+fn tile_id(figure: &GalleryFigure) -> String {
+    format!("tile-{}", figure.id)
 }
 
-impl Entry {
-    /// `src/boot/gallery.js` repeats the prefix.
-    fn tile_id(&self) -> String {
-        format!("tile-{}", self.item.id)
+/// The link that opens the section. A walkthrough's also names its lesson.
+fn tile(text: &Text, figure: &GalleryFigure) -> impl IntoView + use<> {
+    let GalleryFigure { id, form, .. } = figure;
+    let picture = format!("{SITE_ROOT}{}", thumbnail::path(id, text.locale()));
+    let lesson = form
+        .lesson
+        .as_ref()
+        .map(|step| view! { " "<small>{say!(text, LessonWhole, name = step.title)}</small> });
+
+    view! {
+        <li>
+            <a class="gallery-tile" id=tile_id(figure) href=format!("#{id}")>
+                <span class="gallery-thumbnail" data-story=form.has_story()>
+                    <img loading="lazy" src=picture alt="" />
+                </span>
+                <b>{figure.heading()}</b>
+                {lesson}
+            </a>
+        </li>
     }
+}
 
-    /// The link that opens the section. A walkthrough's also names its lesson.
-    fn tile(&self, text: &Text) -> impl IntoView + use<> {
-        let GalleryItem { id, step, .. } = &self.item;
-        let picture = format!("{SITE_ROOT}{}", thumbnail::path(id, text.locale()));
-        let lesson = step
-            .as_ref()
-            .map(|step| view! { " "<small>{say!(text, LessonWhole, name = step.title)}</small> });
+/// The section of the figure at `index` among all figures and walkthroughs.
+fn section(
+    text: &Text,
+    figure: &GalleryFigure,
+    index: usize,
+    queries: &[&str],
+) -> impl IntoView + use<> {
+    let item = GalleryItem {
+        id: figure.id.clone(),
+        queries: queries.join(" "),
+        step: figure.form.lesson.clone(),
+    };
+    // The app rebuilds the buttons from this in the browser.
+    let item_json = serde_json::to_string(&item).expect("an item has only strings and numbers");
 
-        view! {
-            <li>
-                <a class="gallery-tile" id=self.tile_id() href=format!("#{id}")>
-                    <span class="gallery-thumbnail" data-story=self.is_story>
-                        <img loading="lazy" src=picture alt="" />
-                    </span>
-                    <b>{self.heading.clone()}</b>
-                    {lesson}
-                </a>
-            </li>
-        }
-    }
+    let snippet = figure.embed(text, SITE_ROOT).with_lazy_picture().code();
+    let tile = format!("#{}", tile_id(figure));
+    // A figure shows its heading itself.
+    let title = figure
+        .is_walkthrough()
+        .then(|| view! { <h2>{figure.heading()}</h2> });
 
-    fn section(self, text: &Text) -> impl IntoView + use<> {
-        let tile = format!("#{}", self.tile_id());
-        let Entry {
-            index,
-            heading,
-            snippet,
-            item,
-            item_json,
-            ..
-        } = self;
-        let id = item.id.clone();
-        // A figure shows its heading itself.
-        let title = item
-            .step
-            .is_some()
-            .then(|| view! { <h2>{heading.clone()}</h2> });
-
-        view! {
-            <section class="gallery-figure" id=id tabindex="-1" aria-label=heading>
-                <a class="gallery-back" href=tile>{say!(text, GalleryAll)}</a>
-                <div class="gallery-widget">{title}<div inner_html=snippet></div></div>
-                <div class="gallery-actions" id=figure_buttons_id(index) data-item=item_json>
-                    <fieldset class="until-ready contents" role="none" disabled>
-                        <FigureButtons item />
-                    </fieldset>
-                </div>
-            </section>
-        }
+    view! {
+        <section class="gallery-figure" id=figure.id.clone() tabindex="-1" aria-label=figure.heading()>
+            <a class="gallery-back" href=tile>{say!(text, GalleryAll)}</a>
+            <div class="gallery-widget">{title}<div inner_html=snippet></div></div>
+            <div class="gallery-actions" id=figure_buttons_id(index) data-item=item_json>
+                <fieldset class="until-ready contents" role="none" disabled>
+                    <FigureButtons item />
+                </fieldset>
+            </div>
+        </section>
     }
 }
