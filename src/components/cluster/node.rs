@@ -1,4 +1,4 @@
-//! What a node's card and its line on the stage both need.
+//! The state that a node's card and its line on the stage share.
 
 use highwater_core::kafka::message::Node;
 use highwater_diagram::cluster::{Replica, labels};

@@ -9,7 +9,7 @@ use highwater_i18n::arg::broker_list;
 use highwater_i18n::{Text, say};
 use highwater_summary::scenes::{FetchRows, Opening, Scene};
 
-/// What a `fetch` step did.
+/// The requests of a `fetch` step.
 struct FetchStep {
     follower: BrokerId,
     /// The offset of each request that reached a broker. Empty if the follower is down, for example.

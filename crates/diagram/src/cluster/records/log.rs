@@ -105,7 +105,7 @@ fn joins(
     joins
 }
 
-/// What a broker has done with the lost records.
+/// The lost records that a broker has appended or truncated.
 struct LossHistory {
     appended: PerRecord<bool>,
     /// Losing a disk is no truncation.

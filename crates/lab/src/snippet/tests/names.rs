@@ -1,4 +1,4 @@
-//! What a figure calls its records and brokers.
+//! The names of a figure's records and brokers.
 
 use highwater_core::kafka::ids::BrokerId;
 use highwater_diagram::view::TimelineView;
