@@ -25,7 +25,7 @@ pub use flow::busy_links;
 pub use log::Cell;
 pub use network::{Flight, FlightState, Link, LinkState, Motion};
 pub(crate) use snapshot::outdated_leo;
-pub use snapshot::{COLUMNS, ClusterSnapshot, Replica, Row};
+pub use snapshot::{COLUMNS, ClusterSnapshot, LogStyle, Replica, Row};
 pub use timer::{Timer, TimerKind};
 pub use tree::{TreeBox, tree_levels};
 pub use wires::{Wire, wires};

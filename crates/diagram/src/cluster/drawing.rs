@@ -20,7 +20,7 @@ use highwater_summary::RunIndex;
 
 use super::labels::{self, Label, Tone};
 use super::network::FlightState;
-use super::snapshot::{COLUMNS, ClusterSnapshot, Replica, Row};
+use super::snapshot::{COLUMNS, ClusterSnapshot, LogStyle, Replica, Row};
 use super::wires::wires;
 use crate::part::{FigurePart, Parts};
 use crate::picture::{Figure, Font, draw_legend};
@@ -54,7 +54,8 @@ pub fn draw_cluster(
     let (left, right) = card_edges(parts, width);
     let narrowest_card = if parts.tree { right / 2 } else { right - left };
     let columns = COLUMNS.min(narrowest_card as u64 / min_cell_pitch(run));
-    let snapshot = ClusterSnapshot::with_zones(script, run, &RunIndex::new(run), instant, columns);
+    let style = LogStyle::Cells(columns);
+    let snapshot = ClusterSnapshot::with_zones(script, run, &RunIndex::new(run), instant, style);
     draw_snapshot(text, snapshot, parts, shows_messages, width)
 }
 

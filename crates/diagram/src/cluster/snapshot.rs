@@ -27,14 +27,12 @@ use crate::part::{FigurePart, Mask, Parts};
 pub const COLUMNS: u64 = 7;
 
 /// How a snapshot shows records.
-enum LogStyle<'a> {
-    /// Long logs have about `columns` cells.
-    Cells {
-        columns: u64,
-        /// Adds [`ClusterSnapshot::record_facts`].
-        source: Option<RowSource<'a>>,
-    },
+pub enum LogStyle<'a> {
+    /// Long logs have about this many cells.
+    Cells(u64),
     RecordRows(RowSource<'a>),
+    /// For the stage. Long logs have about this many cells, and `None` gives record rows.
+    Stage(RowSource<'a>, Option<u64>),
 }
 
 /// A broker and its replica of the partition.
@@ -87,7 +85,6 @@ impl Replica {
         events: &[Event],
         status: &ClusterStatus,
         broker: &Broker,
-        has_log: bool,
     ) -> Replica {
         let node = Node::Broker(broker.id);
         let registration = simulation.cluster.controller.brokers.get(&broker.id);
@@ -122,7 +119,7 @@ impl Replica {
             leo: broker.leo(),
             reported_leo: outdated_leo(&simulation.cluster, broker),
             cells: Vec::new(),
-            has_log,
+            has_log: run.scenario.all_replicas().contains(&broker.id),
         }
     }
 
@@ -277,16 +274,8 @@ impl ClusterSnapshot {
     /// Takes a snapshot in which long logs have about `columns` cells. It indexes the run anew, so
     /// use [`ClusterSnapshot::with_zones`] for the frames of playback.
     pub fn new(run: &Run, instant: Instant, columns: u64) -> ClusterSnapshot {
-        ClusterSnapshot::with_brokers(
-            run,
-            &RunIndex::new(run),
-            instant,
-            LogStyle::Cells {
-                columns,
-                source: None,
-            },
-            &[],
-        )
+        let style = LogStyle::Cells(columns);
+        ClusterSnapshot::with_brokers(run, &RunIndex::new(run), instant, style, &[])
     }
 
     /// Takes a snapshot that also has `others`, which are brokers without a replica.
@@ -312,43 +301,30 @@ impl ClusterSnapshot {
             .iter()
             .copied()
             .chain(others)
-            .map(|broker| {
-                Replica::new(
-                    run,
-                    simulation,
-                    events,
-                    status,
-                    broker,
-                    ids.contains(&broker.id),
-                )
-            })
+            .map(|broker| Replica::new(run, simulation, events, status, broker))
             .collect();
 
-        let mut records = None;
-        let mut cell_facts = None;
-        let (consumer, (sends, has_earlier_sends)) = match style {
-            LogStyle::Cells { columns, source } => {
-                let mut logs = log::cells(run, cluster, events, &replicas, columns);
-                if let Some(source) = source {
-                    let rows = RecordRows::new(run, source, instant, cluster, events);
-                    log::mark_losses(&mut logs, &rows);
-                    cell_facts = Some(rows);
-                }
-                for (replica, cells) in brokers.iter_mut().zip(logs) {
-                    replica.cells = cells;
-                }
-                (
-                    Consumer::new(run, cluster, events),
-                    clients::sends(cluster, events),
-                )
+        let (columns, source) = match style {
+            LogStyle::Cells(columns) => (Some(columns), None),
+            LogStyle::RecordRows(source) => (None, Some(source)),
+            LogStyle::Stage(source, columns) => (columns, Some(source)),
+        };
+        let mut records = source.map(|it| RecordRows::new(run, it, instant, cluster, events));
+        let cell_facts = records.take_if(|_| columns.is_some());
+
+        let (consumer, (sends, has_earlier_sends)) = if let Some(columns) = columns {
+            let mut logs = log::cells(run, cluster, events, &replicas, columns);
+            if let Some(rows) = &cell_facts {
+                log::mark_losses(&mut logs, rows);
             }
-            LogStyle::RecordRows(source) => {
-                records = Some(RecordRows::new(run, source, instant, cluster, events));
-                (
-                    Consumer::without_records(run, cluster, events),
-                    (Vec::new(), false),
-                )
+            for (replica, cells) in brokers.iter_mut().zip(logs) {
+                replica.cells = cells;
             }
+            let consumer = Consumer::new(run, cluster, events);
+            (consumer, clients::sends(cluster, events))
+        } else {
+            let consumer = Consumer::without_records(run, cluster, events);
+            (consumer, (Vec::new(), false))
         };
 
         // Show no timers after the end of the run, where heartbeats stop and every session would
@@ -408,65 +384,13 @@ impl ClusterSnapshot {
             zones: Zones::default(),
             records,
             cell_facts,
-            is_stage: false,
+            is_stage: matches!(style, LogStyle::Stage(..)),
         }
     }
 
     /// Like [`ClusterSnapshot::new`], but also fills in the zones and controller quorum voters that
     /// `script` declares.
     pub fn with_zones(
-        script: &Script,
-        run: &Run,
-        index: &RunIndex,
-        instant: Instant,
-        columns: u64,
-    ) -> ClusterSnapshot {
-        let style = LogStyle::Cells {
-            columns,
-            source: None,
-        };
-        ClusterSnapshot::of_script(script, run, index, instant, style)
-    }
-
-    /// Like [`ClusterSnapshot::with_zones`], but with record rows instead of cells.
-    pub fn with_record_rows(
-        script: &Script,
-        run: &Run,
-        index: &RunIndex,
-        instant: Instant,
-        source: RowSource<'_>,
-    ) -> ClusterSnapshot {
-        ClusterSnapshot::of_script(script, run, index, instant, LogStyle::RecordRows(source))
-    }
-
-    /// A snapshot for the stage. Long logs have about `cells` cells, and `None` gives record rows.
-    pub fn for_stage(
-        script: &Script,
-        run: &Run,
-        index: &RunIndex,
-        instant: Instant,
-        source: RowSource<'_>,
-        cells: Option<u64>,
-    ) -> ClusterSnapshot {
-        let style = match cells {
-            Some(columns) => LogStyle::Cells {
-                columns,
-                source: Some(source),
-            },
-            None => LogStyle::RecordRows(source),
-        };
-        ClusterSnapshot {
-            is_stage: true,
-            ..ClusterSnapshot::of_script(script, run, index, instant, style)
-        }
-    }
-
-    /// Who has which record. The stage knows this in both notations.
-    pub fn record_facts(&self) -> Option<&RecordRows> {
-        self.records.as_ref().or(self.cell_facts.as_ref())
-    }
-
-    fn of_script(
         script: &Script,
         run: &Run,
         index: &RunIndex,
@@ -479,6 +403,11 @@ impl ClusterSnapshot {
             zones: Zones::new(script, run, instant, snapshot.controller_up),
             ..snapshot
         }
+    }
+
+    /// Who has which record. The stage knows this in both notations.
+    pub fn record_facts(&self) -> Option<&RecordRows> {
+        self.records.as_ref().or(self.cell_facts.as_ref())
     }
 
     /// Removes all of `flights` except the messages that an injected fault is delaying.

@@ -3,8 +3,8 @@
 use highwater_core::kafka::ids::{BrokerSet, Millis};
 use highwater_core::scenario::Action;
 use highwater_core::sim::Instant;
-use highwater_diagram::cluster::ClusterSnapshot;
 use highwater_diagram::cluster::records::{RowContext, RowSource};
+use highwater_diagram::cluster::{ClusterSnapshot, LogStyle};
 use highwater_diagram::part::Parts;
 use highwater_summary::Service;
 
@@ -86,8 +86,8 @@ impl RunResult {
 
     /// The values that a cluster view with record rows shows at `instant`.
     pub fn record_snapshot(&self, instant: Instant, context: &RowContext) -> ClusterSnapshot {
-        let source = self.row_source(context);
-        ClusterSnapshot::with_record_rows(&self.script, &self.run, self.index(), instant, source)
+        let style = LogStyle::RecordRows(self.row_source(context));
+        ClusterSnapshot::with_zones(&self.script, &self.run, self.index(), instant, style)
     }
 
     /// The values that the stage shows at `instant`. `cells` is the result of
@@ -98,15 +98,8 @@ impl RunResult {
         context: &RowContext,
         cells: Option<u64>,
     ) -> ClusterSnapshot {
-        let source = self.row_source(context);
-        ClusterSnapshot::for_stage(
-            &self.script,
-            &self.run,
-            self.index(),
-            instant,
-            source,
-            cells,
-        )
+        let style = LogStyle::Stage(self.row_source(context), cells);
+        ClusterSnapshot::with_zones(&self.script, &self.run, self.index(), instant, style)
     }
 
     fn row_source<'a>(&'a self, context: &'a RowContext) -> RowSource<'a> {

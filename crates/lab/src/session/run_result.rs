@@ -7,7 +7,7 @@ use highwater_core::kafka::ids::{EventId, Millis};
 use highwater_core::scenario::{Action, Scenario, Script, When};
 use highwater_core::sim::verdict::Verdict;
 use highwater_core::sim::{Impact, Instant, Run, StepRecord};
-use highwater_diagram::cluster::{COLUMNS, ClusterSnapshot};
+use highwater_diagram::cluster::{COLUMNS, ClusterSnapshot, LogStyle};
 use highwater_diagram::timeline::Timeline;
 use highwater_i18n::Text;
 use highwater_i18n::headline::{Headline, headline};
@@ -209,8 +209,8 @@ impl RunResult {
 
     /// The values that a page's cluster view shows at `instant`.
     pub fn cluster_snapshot(&self, instant: Instant, is_half_width: bool) -> ClusterSnapshot {
-        let columns = self.log_cells(is_half_width);
-        ClusterSnapshot::with_zones(&self.script, &self.run, self.index(), instant, columns)
+        let style = LogStyle::Cells(self.log_cells(is_half_width));
+        ClusterSnapshot::with_zones(&self.script, &self.run, self.index(), instant, style)
     }
 
     /// The number of cells in the drawing of a long log.

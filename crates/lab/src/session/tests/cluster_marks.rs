@@ -6,7 +6,7 @@ use highwater_core::kafka::record::Payload;
 use highwater_core::scenario::{Script, parse};
 use highwater_core::sim::{Instant, MessageRecord, Run, run, verdict};
 use highwater_diagram::cluster::{
-    COLUMNS, ClusterSnapshot, FlightState, LinkState, Wire, draw_cluster, labels, wires,
+    COLUMNS, ClusterSnapshot, FlightState, LinkState, LogStyle, Wire, draw_cluster, labels, wires,
 };
 use highwater_diagram::part::Parts;
 use highwater_diagram::picture::Figure;
@@ -46,7 +46,7 @@ pub(super) fn at(script: &str, ms: Option<u64>) -> ClusterSnapshot {
         &result.run,
         result.index(),
         instant,
-        COLUMNS,
+        LogStyle::Cells(COLUMNS),
     )
 }
 

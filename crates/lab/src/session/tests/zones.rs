@@ -3,7 +3,7 @@
 use highwater_core::kafka::ids::BrokerId;
 use highwater_core::kafka::message::Node;
 use highwater_core::scenario::Action;
-use highwater_diagram::cluster::{COLUMNS, ClusterSnapshot, Row};
+use highwater_diagram::cluster::{COLUMNS, ClusterSnapshot, LogStyle, Row};
 use highwater_diagram::part::Parts;
 use highwater_i18n::Text;
 
@@ -30,7 +30,7 @@ fn at_end(session: &Session) -> ClusterSnapshot {
         &result.run,
         result.index(),
         result.end(),
-        COLUMNS,
+        LogStyle::Cells(COLUMNS),
     )
 }
 
