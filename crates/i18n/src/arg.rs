@@ -74,6 +74,7 @@ arg_from! {
     BrokerSet => |x| Arg::Set(x);
     Range<Offset> => |x| Arg::Offsets { from: x.start, end: x.end };
     Vec<BrokerId> => |x| Arg::Brokers(x);
+    Vec<u64> => |x| Arg::RecordList(x);
     Node => |x| Arg::Node(*x);
     KafkaError => |x| Arg::Text(x.name());
     Acks => |x| Arg::Text(acks_word(*x));

@@ -218,32 +218,19 @@ pub fn describe_costs<'a>(text: &Text, costs: impl IntoIterator<Item = &'a Chang
 }
 
 fn describe_side_effect(text: &Text, cost: &ChangeCost) -> String {
-    let names = Arg::RecordList;
     match cost {
-        ChangeCost::Refused(records) => say!(text, CostRefused, records = names(records)),
-        ChangeCost::Unacknowledged(records) => {
-            say!(text, CostUnacknowledged, records = names(records))
-        }
-        ChangeCost::FailureReported(records) => {
-            say!(text, CostFailureReported, records = names(records))
-        }
-        ChangeCost::LostUnacknowledged(records) => {
-            say!(text, CostLostUnacknowledged, records = names(records))
-        }
-        ChangeCost::Duplicated(records) => {
-            say!(text, CostDuplicated, records = names(records))
-        }
-        ChangeCost::Reordered(records) => {
-            say!(text, CostReordered, records = names(records))
-        }
-        ChangeCost::Skipped(records) => {
-            say!(text, CostSkipped, records = names(records))
-        }
+        ChangeCost::Refused(records) => say!(text, CostRefused, records),
+        ChangeCost::Unacknowledged(records) => say!(text, CostUnacknowledged, records),
+        ChangeCost::FailureReported(records) => say!(text, CostFailureReported, records),
+        ChangeCost::LostUnacknowledged(records) => say!(text, CostLostUnacknowledged, records),
+        ChangeCost::Duplicated(records) => say!(text, CostDuplicated, records),
+        ChangeCost::Reordered(records) => say!(text, CostReordered, records),
+        ChangeCost::Skipped(records) => say!(text, CostSkipped, records),
         ChangeCost::Lost(Data::Lost {
             records,
             initial: 0,
             ..
-        }) => say!(text, CostLost, records = names(records)),
+        }) => say!(text, CostLost, records),
         ChangeCost::Lost(Data::MarkerLost { .. }) => say!(text, CostMarkerLost),
         ChangeCost::Lost(Data::LogsDiffer(_)) => say!(text, CostDifferentLogs),
         ChangeCost::Lost(_) => say!(text, CostLostCommitted),

@@ -227,14 +227,13 @@ fn producer_labels(context: &SceneContext<'_>, cluster: &Cluster) -> Vec<Label> 
     let [lost, offline] = RecordGroup::lost_and_offline(context, cluster, Lane::Producer);
     let no_ack = say!(text, TimelineNoAck);
     let silently = say!(text, StorySilently);
-    let waiting = waiting_records(context, |record, write| {
+    let records = waiting_records(context, |record, write| {
         if context.happened_by_end(record.sent.event) {
             write.ack.as_ref()
         } else {
             None
         }
     });
-    let records = Arg::RecordList(&waiting);
 
     let labels = [
         acked.to_label(text, Tone::Acked, Key::StoryAcked, &within),
@@ -244,7 +243,7 @@ fn producer_labels(context: &SceneContext<'_>, cluster: &Cluster) -> Vec<Label> 
         unconfirmed.to_label(text, Tone::Record, Key::StoryRecords, &no_ack),
         lost.to_label(text, Tone::Lost, Key::TimelineLost, &silently),
         offline.to_label(text, Tone::Lost, Key::StoryOffline, ""),
-        (!waiting.is_empty()).then(|| strong_label(Tone::Wait, say!(text, StoryWaits, records))),
+        (!records.is_empty()).then(|| strong_label(Tone::Wait, say!(text, StoryWaits, records))),
     ];
     labels.into_iter().flatten().collect()
 }

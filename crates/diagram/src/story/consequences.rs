@@ -321,9 +321,8 @@ fn describe_election(
 
     // Name the records that the new leader lacks, because an election from the ISR would otherwise
     // look harmless.
-    let lacked = appended_before(run, election.event, lost);
-    if !lacked.is_empty() {
-        let records = Arg::RecordList(&lacked);
+    let records = appended_before(run, election.event, lost);
+    if !records.is_empty() {
         return Some(say!(text, SceneLeadsWithout, broker, records));
     }
     if change.reason == ChangeReason::LeaderRebalance {

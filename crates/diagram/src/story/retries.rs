@@ -4,7 +4,7 @@
 use highwater_core::kafka::event::{Event, EventKind};
 use highwater_core::kafka::map::Set;
 use highwater_core::kafka::record::Payload;
-use highwater_i18n::{Arg, Text, say};
+use highwater_i18n::{Text, say};
 
 /// Names the records that the producer resends in `events`, and that the leader then appends.
 pub fn describe_retry(text: &Text, events: &[Event]) -> Option<String> {
@@ -45,10 +45,5 @@ pub fn describe_retry(text: &Text, events: &[Event]) -> Option<String> {
 
     records.sort();
     records.dedup();
-    Some(say!(
-        text,
-        SceneRetried,
-        records = Arg::RecordList(&records),
-        broker = leader
-    ))
+    Some(say!(text, SceneRetried, records, broker = leader))
 }

@@ -13,7 +13,6 @@ use crate::{Key, Text, say};
 
 /// Says which sends failed, with which error, and why.
 pub fn describe(text: &Text, finding: &FailureFinding) -> String {
-    let names = Arg::RecordList;
     match finding {
         FailureFinding::Failed {
             records,
@@ -23,7 +22,7 @@ pub fn describe(text: &Text, finding: &FailureFinding) -> String {
             timeout,
             limit,
         } => {
-            let outcome = outcome_clause(text, names(records), *outcome, *is_rejected);
+            let outcome = outcome_clause(text, records.into(), *outcome, *is_rejected);
             let mut cause = cause::with_timeout(text, outcome, *timeout);
             if let Some(misdirection) = misdirection {
                 let why = misdirection_clause(text, *misdirection);
@@ -37,14 +36,14 @@ pub fn describe(text: &Text, finding: &FailureFinding) -> String {
             limit,
         } => {
             let why = min_isr_clause(text, *shortfall);
-            let cause = say!(text, SendBelowMinIsr, records = names(records), why);
+            let cause = say!(text, SendBelowMinIsr, records, why);
             sentence(text, cause, *limit)
         }
-        FailureFinding::Discarded(records) => say!(text, SendDiscarded, records = names(records)),
+        FailureFinding::Discarded(records) => say!(text, SendDiscarded, records),
         FailureFinding::TimedOut(records, expiry) => say!(
             text,
             SendExpired,
-            records = names(records),
+            records,
             time = waited(text, *expiry),
             setting = expiry.setting
         ),
@@ -57,12 +56,7 @@ pub fn describe(text: &Text, finding: &FailureFinding) -> String {
             if *is_whole_group {
                 say!(text, SendAttemptsRejected, n = records.len(), why)
             } else {
-                say!(
-                    text,
-                    SendSomeAttemptsRejected,
-                    records = names(records),
-                    why
-                )
+                say!(text, SendSomeAttemptsRejected, records, why)
             }
         }
         FailureFinding::FailedInBrief {
@@ -76,11 +70,9 @@ pub fn describe(text: &Text, finding: &FailureFinding) -> String {
                 Key::AnswerClauses,
                 &mut [errors].into_iter().chain(timeouts),
             );
-            say!(text, SendsFailed, records = names(records), list)
+            say!(text, SendsFailed, records, list)
         }
-        FailureFinding::PossiblyWritten(records) => {
-            say!(text, SendPossiblyWritten, records = names(records))
-        }
+        FailureFinding::PossiblyWritten(records) => say!(text, SendPossiblyWritten, records),
         FailureFinding::OnlyRetried(error) => say!(text, SendOnlyRetried, error),
     }
 }

@@ -4,17 +4,16 @@ use highwater_core::kafka::ids::BrokerId;
 use highwater_summary::{CommitObstacle, LossFinding, Succession};
 
 use super::{cause, failure};
-use crate::arg::{Arg, broker_list, either_broker};
+use crate::arg::{broker_list, either_broker};
 use crate::impact::duration;
 use crate::warnings::describe_start_gap;
 use crate::{Key, Text, say};
 
 /// Names the early ack, the failed append, the damage or the election behind a loss.
 pub fn describe(text: &Text, finding: &LossFinding) -> Vec<String> {
-    let names = Arg::RecordList;
     let only = match finding {
         LossFinding::MissingOnLastLeader { broker, records } => {
-            say!(text, MissingOnLastLeader, broker, records = names(records))
+            say!(text, MissingOnLastLeader, broker, records)
         }
         LossFinding::MissingOnCandidates {
             candidates,
@@ -25,12 +24,12 @@ pub fn describe(text: &Text, finding: &LossFinding) -> Vec<String> {
                 text,
                 MissingOnCandidates,
                 brokers = broker_list(keepers),
-                records = names(records),
+                records,
                 others = either_broker(text, candidates)
             )
         }
         LossFinding::OnlyOnStaleLeader { broker, records } => {
-            say!(text, OnlyOnStaleLeader, broker, records = names(records))
+            say!(text, OnlyOnStaleLeader, broker, records)
         }
         LossFinding::EarlyAck {
             records,
@@ -40,9 +39,9 @@ pub fn describe(text: &Text, finding: &LossFinding) -> Vec<String> {
         } => {
             let n = records.len();
             let ack = if *crashed {
-                say!(text, LossEarlyAckCrash, records = names(records))
+                say!(text, LossEarlyAckCrash, records)
             } else {
-                say!(text, EffectEarlyAck, records = names(records))
+                say!(text, EffectEarlyAck, records)
             };
             let mut sentences = vec![ack];
             sentences.extend(hold.as_ref().map(|it| never_committed(text, it, n)));
@@ -57,32 +56,24 @@ pub fn describe(text: &Text, finding: &LossFinding) -> Vec<String> {
             }
             return sentences;
         }
-        LossFinding::UnconfirmedNotAppended { records, at } => say!(
-            text,
-            NoPromiseNotAppended,
-            records = names(records),
-            at = duration(*at)
-        ),
+        LossFinding::UnconfirmedNotAppended { records, at } => {
+            say!(text, NoPromiseNotAppended, records, at = duration(*at))
+        }
         LossFinding::SentToSilentBroker { broker, records } => {
-            say!(text, SentToSilentBroker, broker, records = names(records))
+            say!(text, SentToSilentBroker, broker, records)
         }
         LossFinding::UnconfirmedRejected(records, misdirection) => {
             let why = failure::misdirection_clause(text, *misdirection);
-            say!(text, NoPromiseRejected, records = names(records), why)
+            say!(text, NoPromiseRejected, records, why)
         }
         LossFinding::KeptAcknowledging { broker, records } => {
-            say!(text, KeptAcknowledging, broker, records = names(records))
+            say!(text, KeptAcknowledging, broker, records)
         }
         LossFinding::StaleLeaderAck { broker, records } => {
-            say!(text, LossStaleLeader, broker, records = names(records))
+            say!(text, LossStaleLeader, broker, records)
         }
         LossFinding::StaleLeaderAppend { broker, records } => {
-            say!(
-                text,
-                LossStaleLeaderAppend,
-                broker,
-                records = names(records)
-            )
+            say!(text, LossStaleLeaderAppend, broker, records)
         }
         LossFinding::UncleanLoss {
             broker,
@@ -90,15 +81,9 @@ pub fn describe(text: &Text, finding: &LossFinding) -> Vec<String> {
             initial,
         } => match (&records[..], initial) {
             ([], None) => say!(text, EffectUnclean, broker),
-            (_, None) => say!(text, EffectUncleanLoss, broker, records = names(records)),
+            (_, None) => say!(text, EffectUncleanLoss, broker, records),
             ([], Some(offsets)) => say!(text, LossUncleanInitial, broker, offsets),
-            (_, Some(offsets)) => say!(
-                text,
-                LossUncleanBoth,
-                broker,
-                records = names(records),
-                offsets
-            ),
+            (_, Some(offsets)) => say!(text, LossUncleanBoth, broker, records, offsets),
         },
         LossFinding::Uncommitted {
             records,
@@ -109,9 +94,9 @@ pub fn describe(text: &Text, finding: &LossFinding) -> Vec<String> {
             let loss = match hold {
                 Some(hold) => {
                     let why = hold_clause(text, hold, records.len());
-                    say!(text, LossUncommitted, records = names(records), why)
+                    say!(text, LossUncommitted, records, why)
                 }
-                None => say!(text, LossNotYetCommitted, records = names(records)),
+                None => say!(text, LossNotYetCommitted, records),
             };
             let acks = is_unconfirmed.then(|| say!(text, LossAcksZero));
             let takeover = successor.map(|(id, how)| took_over(text, id, how, records.len()));
@@ -121,7 +106,7 @@ pub fn describe(text: &Text, finding: &LossFinding) -> Vec<String> {
             text,
             LossPassedOver,
             broker = exclusion.broker,
-            records = names(records),
+            records,
             why = cause::exclusion_clause(text, exclusion.reason)
         ),
         LossFinding::PowerLoss(broker) => say!(text, LossPower, broker),
@@ -147,16 +132,14 @@ pub fn describe(text: &Text, finding: &LossFinding) -> Vec<String> {
             let loss = match wiped {
                 Some(broker) => say!(text, LossLastCopyWiped, broker),
                 None if records.is_empty() => say!(text, LossNoElectableCopy),
-                None => say!(text, LossNoElectableCopyOf, records = names(records)),
+                None => say!(text, LossNoElectableCopyOf, records),
             };
             let why = hold
                 .iter()
                 .map(|it| never_committed(text, it, records.len()));
             return [loss].into_iter().chain(why).collect();
         }
-        LossFinding::MistakenForRetry(records) => {
-            say!(text, LossMistakenForRetry, records = names(records))
-        }
+        LossFinding::MistakenForRetry(records) => say!(text, LossMistakenForRetry, records),
         LossFinding::StartedWithout(gap) => describe_start_gap(text, gap),
         LossFinding::LeaderLacked(broker) => say!(text, LossLeader, broker),
         LossFinding::ElectedFromElr(broker) => say!(text, EffectElr, broker),

@@ -10,7 +10,6 @@ use crate::{Text, say};
 
 /// Says which records survived or were lost.
 pub fn describe(text: &Text, finding: &OutcomeFinding) -> Vec<String> {
-    let names = Arg::RecordList;
     let only = match finding {
         OutcomeFinding::Data(found) => return describe_data_outcome(text, found),
         OutcomeFinding::Survived(1) => say!(text, SafeOne),
@@ -18,21 +17,11 @@ pub fn describe(text: &Text, finding: &OutcomeFinding) -> Vec<String> {
         OutcomeFinding::Survived(n) => say!(text, Safe, n),
         OutcomeFinding::NoAcknowledgedLoss => say!(text, VerdictNoneLost),
         OutcomeFinding::UnconfirmedInLog => say!(text, NoPromiseAll),
-        OutcomeFinding::UnconfirmedMissing(records) => say!(
-            text,
-            NoPromiseGone,
-            n = records.len(),
-            records = names(records)
-        ),
-        OutcomeFinding::Lost(records) => {
-            say!(text, Lost, n = records.len(), records = names(records))
+        OutcomeFinding::UnconfirmedMissing(records) => {
+            say!(text, NoPromiseGone, n = records.len(), records)
         }
-        OutcomeFinding::LostVisible(records) => say!(
-            text,
-            LostVisible,
-            n = records.len(),
-            records = names(records)
-        ),
+        OutcomeFinding::Lost(records) => say!(text, Lost, n = records.len(), records),
+        OutcomeFinding::LostVisible(records) => say!(text, LostVisible, n = records.len(), records),
         OutcomeFinding::LostInitial(ranges) => {
             let ranges = ranges.iter().map(Arg::from);
             let n: u64 = ranges.clone().map(|range| range.count()).sum();
@@ -45,9 +34,8 @@ pub fn describe(text: &Text, finding: &OutcomeFinding) -> Vec<String> {
 }
 
 fn describe_data_outcome(text: &Text, data: &Data) -> Vec<String> {
-    let names = Arg::RecordList;
     let only = match data {
-        Data::Lost { records, .. } => say!(text, Lost, n = records.len(), records = names(records)),
+        Data::Lost { records, .. } => say!(text, Lost, n = records.len(), records),
         Data::MarkerLost { transaction, .. } => say!(text, VerdictMarkerLost, n = transaction),
         Data::LogsDiffer(difference) => say!(
             text,
@@ -56,26 +44,16 @@ fn describe_data_outcome(text: &Text, data: &Data) -> Vec<String> {
             offsets = differing_offsets(text, difference)
         ),
         Data::Incomplete => say!(text, VerdictIncomplete),
-        Data::Duplicated(records, _) => say!(
-            text,
-            Duplicated,
-            n = records.len(),
-            records = names(records)
-        ),
-        Data::Reordered(records) => say!(
-            text,
-            VerdictReordered,
-            n = records.len(),
-            records = names(records)
-        ),
-        Data::Skipped(records) => say!(text, VerdictSkipped, records = names(records)),
+        Data::Duplicated(records, _) => say!(text, Duplicated, n = records.len(), records),
+        Data::Reordered(records) => say!(text, VerdictReordered, n = records.len(), records),
+        Data::Skipped(records) => say!(text, VerdictSkipped, records),
         Data::Unknown(records, found) => {
             let fate = match *found {
                 0 => say!(text, UnknownNotInLog, n = records.len()),
                 all if all == records.len() => say!(text, UnknownInLog, n = all),
                 _ => say!(text, UnknownMixed),
             };
-            return vec![say!(text, Unknown, records = names(records)), fate];
+            return vec![say!(text, Unknown, records), fate];
         }
         Data::NothingLostYet => say!(text, NothingLostYet),
         Data::Unconfirmed => say!(text, NoPromise),

@@ -8,7 +8,6 @@ use crate::{Key, Text, say};
 
 /// Says why logs differ, or why records were duplicated, reordered, skipped or removed.
 pub fn describe(text: &Text, finding: &RecordFinding) -> String {
-    let names = Arg::RecordList;
     match finding {
         RecordFinding::HasOtherRecords { brokers, leader } => {
             say!(
@@ -54,10 +53,10 @@ pub fn describe(text: &Text, finding: &RecordFinding) -> String {
         RecordFinding::PositionPassed(n) => say!(text, VerdictSkippedWhy, n),
         RecordFinding::ResetToLatest(reset) => say!(text, SkippedByReset, offset = reset.to),
         RecordFinding::ReadAgain(reset, records) => {
-            say!(text, ReadAgain, offset = reset.to, records = names(records))
+            say!(text, ReadAgain, offset = reset.to, records)
         }
-        RecordFinding::Deleted(records) => say!(text, VerdictDeleted, records = names(records)),
-        RecordFinding::Aborted(records) => say!(text, VerdictAborted, records = names(records)),
+        RecordFinding::Deleted(records) => say!(text, VerdictDeleted, records),
+        RecordFinding::Aborted(records) => say!(text, VerdictAborted, records),
         RecordFinding::LatestOffsetFell { from, to } => say!(text, LatestFell, from, to),
         RecordFinding::StaleLatestOffset => say!(text, WhyStaleLatest),
     }
