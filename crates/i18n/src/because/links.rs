@@ -16,82 +16,38 @@ pub struct SourceLink {
 /// links valid.
 const COMMIT: &str = "d79bd502ec7fa49335afa422f442af80ed0ab8f6";
 
-/// Folders of the apache/kafka repository, each with the source files in it that explanations link
-/// to.
-const FOLDERS: [(&str, &[&str]); 12] = [
-    ("core/src/main/scala/kafka/cluster/", &["Partition.scala"]),
-    (
-        "core/src/main/scala/kafka/server/",
-        &[
-            "ReplicaManager.scala",
-            "AbstractFetcherThread.scala",
-            "ReplicaFetcherThread.scala",
-            "DelayedFetch.scala",
-        ],
-    ),
-    (
-        "core/src/main/scala/kafka/coordinator/transaction/",
-        &["TransactionCoordinator.scala"],
-    ),
-    (
-        "server/src/main/java/org/apache/kafka/server/replica/",
-        &["Replica.java"],
-    ),
-    (
-        "server/src/main/java/org/apache/kafka/server/purgatory/",
-        &["DelayedProduce.java"],
-    ),
-    (
-        "storage/src/main/java/org/apache/kafka/storage/internals/log/",
-        &[
-            "UnifiedLog.java",
-            "LocalLog.java",
-            "LogLoader.java",
-            "ProducerStateManager.java",
-            "ProducerAppendInfo.java",
-            "ProducerStateEntry.java",
-        ],
-    ),
-    (
-        "storage/src/main/java/org/apache/kafka/storage/internals/epoch/",
-        &["LeaderEpochFileCache.java"],
-    ),
-    (
-        "metadata/src/main/java/org/apache/kafka/controller/",
-        &[
-            "PartitionChangeBuilder.java",
-            "ReplicationControlManager.java",
-            "ClusterControlManager.java",
-            "BrokerHeartbeatManager.java",
-            "ConfigurationControlManager.java",
-        ],
-    ),
-    (
-        "clients/src/main/java/org/apache/kafka/clients/",
-        &["NetworkClient.java"],
-    ),
-    (
-        "clients/src/main/java/org/apache/kafka/clients/producer/",
-        &["KafkaProducer.java"],
-    ),
-    (
-        "clients/src/main/java/org/apache/kafka/clients/producer/internals/",
-        &[
-            "Sender.java",
-            "ProducerBatch.java",
-            "RecordAccumulator.java",
-            "TransactionManager.java",
-        ],
-    ),
-    (
-        "clients/src/main/java/org/apache/kafka/clients/consumer/internals/",
-        &[
-            "ConsumerUtils.java",
-            "FetchCollector.java",
-            "SubscriptionState.java",
-            "Fetcher.java",
-        ],
-    ),
+/// The files of the apache/kafka repository that explanations link to.
+const SOURCE_FILES: &[&str] = &[
+    "core/src/main/scala/kafka/cluster/Partition.scala",
+    "core/src/main/scala/kafka/server/ReplicaManager.scala",
+    "core/src/main/scala/kafka/server/AbstractFetcherThread.scala",
+    "core/src/main/scala/kafka/server/ReplicaFetcherThread.scala",
+    "core/src/main/scala/kafka/server/DelayedFetch.scala",
+    "core/src/main/scala/kafka/coordinator/transaction/TransactionCoordinator.scala",
+    "server/src/main/java/org/apache/kafka/server/replica/Replica.java",
+    "server/src/main/java/org/apache/kafka/server/purgatory/DelayedProduce.java",
+    "storage/src/main/java/org/apache/kafka/storage/internals/log/UnifiedLog.java",
+    "storage/src/main/java/org/apache/kafka/storage/internals/log/LocalLog.java",
+    "storage/src/main/java/org/apache/kafka/storage/internals/log/LogLoader.java",
+    "storage/src/main/java/org/apache/kafka/storage/internals/log/ProducerStateManager.java",
+    "storage/src/main/java/org/apache/kafka/storage/internals/log/ProducerAppendInfo.java",
+    "storage/src/main/java/org/apache/kafka/storage/internals/log/ProducerStateEntry.java",
+    "storage/src/main/java/org/apache/kafka/storage/internals/epoch/LeaderEpochFileCache.java",
+    "metadata/src/main/java/org/apache/kafka/controller/PartitionChangeBuilder.java",
+    "metadata/src/main/java/org/apache/kafka/controller/ReplicationControlManager.java",
+    "metadata/src/main/java/org/apache/kafka/controller/ClusterControlManager.java",
+    "metadata/src/main/java/org/apache/kafka/controller/BrokerHeartbeatManager.java",
+    "metadata/src/main/java/org/apache/kafka/controller/ConfigurationControlManager.java",
+    "clients/src/main/java/org/apache/kafka/clients/NetworkClient.java",
+    "clients/src/main/java/org/apache/kafka/clients/producer/KafkaProducer.java",
+    "clients/src/main/java/org/apache/kafka/clients/producer/internals/Sender.java",
+    "clients/src/main/java/org/apache/kafka/clients/producer/internals/ProducerBatch.java",
+    "clients/src/main/java/org/apache/kafka/clients/producer/internals/RecordAccumulator.java",
+    "clients/src/main/java/org/apache/kafka/clients/producer/internals/TransactionManager.java",
+    "clients/src/main/java/org/apache/kafka/clients/consumer/internals/ConsumerUtils.java",
+    "clients/src/main/java/org/apache/kafka/clients/consumer/internals/FetchCollector.java",
+    "clients/src/main/java/org/apache/kafka/clients/consumer/internals/SubscriptionState.java",
+    "clients/src/main/java/org/apache/kafka/clients/consumer/internals/Fetcher.java",
 ];
 
 /// Links to the Kafka source behind an event. For a send, a lost message or a scripted broker stop,
@@ -144,17 +100,13 @@ fn links_for_source(source: &str, kip: Option<u32>) -> Vec<SourceLink> {
     links
 }
 
-fn source_path(class: &str) -> Option<String> {
+fn source_path(class: &str) -> Option<&'static str> {
     // Kafka's `Processor` class is defined inside another class's source file.
     if class == "Processor" {
-        return Some("core/src/main/scala/kafka/network/SocketServer.scala".to_owned());
+        return Some("core/src/main/scala/kafka/network/SocketServer.scala");
     }
-    FOLDERS.iter().find_map(|(folder, files)| {
-        let file = files
-            .iter()
-            .find(|file| file.split_once('.').is_some_and(|(name, _)| name == class))?;
-        Some(format!("{folder}{file}"))
-    })
+    let file = format!("/{class}.");
+    SOURCE_FILES.iter().copied().find(|it| it.contains(&file))
 }
 
 #[cfg(test)]
