@@ -10,6 +10,7 @@ use highwater_core::kafka::record::Batch;
 use highwater_core::kafka::rules::Rules;
 
 use super::Narrator;
+use crate::keys::slot;
 use crate::say;
 use crate::{Arg, Key};
 
@@ -31,35 +32,26 @@ pub fn message_ends(message: &Message, rules: &Rules) -> [Arg<'static>; 2] {
 impl Narrator<'_> {
     /// Describes a message being sent, received, lost, held or ignored.
     pub(super) fn message_caption(&self, kind: &EventKind) -> Option<String> {
-        let text = self.text;
-        Some(match kind {
-            EventKind::MessageSent { message } => {
-                let (from, to, what) = self.message_parts(*message);
-                say!(text, MessageSent, from, to, what)
+        let (message, key) = match *kind {
+            EventKind::MessageSent { message } => (message, Key::MessageSent),
+            EventKind::MessageArrived { message } => (message, Key::MessageArrived),
+            EventKind::MessageHeld { message } => (message, Key::MessageHeld),
+            EventKind::MessageLost { message, why } => match why {
+                Loss::Dropped => (message, Key::MessageDropped),
+                Loss::LinkCut => (message, Key::MessageLinkCut),
+                Loss::ReceiverDown => (message, Key::MessageReceiverDown),
+                Loss::ConnectionClosed => (message, Key::MessageConnectionClosed),
+            },
+            EventKind::MessageIgnored { message, by, why } => {
+                return Some(self.ignored(message, by, why));
             }
-            EventKind::MessageArrived { message } => {
-                let (from, to, what) = self.message_parts(*message);
-                say!(text, MessageArrived, from, to, what)
-            }
-            EventKind::MessageHeld { message } => {
-                let (from, to, what) = self.message_parts(*message);
-                say!(text, MessageHeld, from, to, what)
-            }
-            EventKind::MessageLost { message, why } => self.lost(*message, *why),
-            EventKind::MessageIgnored { message, by, why } => self.ignored(*message, *by, *why),
             _ => return None,
-        })
-    }
+        };
 
-    fn lost(&self, message: MessageId, why: Loss) -> String {
-        let text = self.text;
         let (from, to, what) = self.message_parts(message);
-        match why {
-            Loss::Dropped => say!(text, MessageDropped, from, to, what),
-            Loss::LinkCut => say!(text, MessageLinkCut, from, to, what),
-            Loss::ReceiverDown => say!(text, MessageReceiverDown, from, to, what),
-            Loss::ConnectionClosed => say!(text, MessageConnectionClosed, from, to, what),
-        }
+        let what = Arg::from(&what);
+        let args = [(slot::from, from), (slot::to, to), (slot::what, what)];
+        Some(self.text.fill(key, &args))
     }
 
     fn ignored(&self, message: Option<MessageId>, by: Node, why: Stale) -> String {
