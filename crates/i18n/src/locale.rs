@@ -41,22 +41,15 @@ impl Locale {
     /// The language for a tag such as `ko-KR`, `zh` or `zh-Hans-CN`. Returns `None` for an
     /// unsupported language, including Traditional Chinese.
     pub fn of_tag(tag: &str) -> Option<Locale> {
+        let tag = tag.to_ascii_lowercase();
         let mut parts = tag.split(['-', '_']);
         let language = parts.next()?;
-        let traditional = parts.any(|part| {
-            ["hant", "tw", "hk", "mo"]
-                .iter()
-                .any(|t| part.eq_ignore_ascii_case(t))
-        });
-
-        if language.eq_ignore_ascii_case("en") {
-            Some(Locale::En)
-        } else if language.eq_ignore_ascii_case("ko") {
-            Some(Locale::Ko)
-        } else if language.eq_ignore_ascii_case("zh") && !traditional {
-            Some(Locale::Zh)
-        } else {
-            None
+        let is_traditional = parts.any(|part| ["hant", "tw", "hk", "mo"].contains(&part));
+        match language {
+            "en" => Some(Locale::En),
+            "ko" => Some(Locale::Ko),
+            "zh" if !is_traditional => Some(Locale::Zh),
+            _ => None,
         }
     }
 }

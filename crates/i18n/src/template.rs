@@ -54,28 +54,16 @@ pub fn next(message: &str) -> Option<(Piece<'_>, &str)> {
 }
 
 fn read_slot(slot: &str) -> Piece<'_> {
-    if let Some((name, words)) = slot.split_once('|') {
+    let (name, form) = if let Some((name, words)) = slot.split_once('|') {
         let (one, many) = words.split_once('|').unwrap_or((words, words));
-        return Piece::Slot {
-            name,
-            form: Form::Count(one, many),
-        };
-    }
-    if let Some((name, particles)) = slot.split_once(':') {
+        (name, Form::Count(one, many))
+    } else if let Some((name, particles)) = slot.split_once(':') {
         let (consonant, vowel) = particles.split_once('/').unwrap_or((particles, particles));
-        return Piece::Slot {
-            name,
-            form: Form::Particle(consonant, vowel),
-        };
-    }
-    match slot.strip_prefix('^') {
-        Some(name) => Piece::Slot {
-            name,
-            form: Form::Capital,
-        },
-        None => Piece::Slot {
-            name: slot,
-            form: Form::Plain,
-        },
-    }
+        (name, Form::Particle(consonant, vowel))
+    } else if let Some(name) = slot.strip_prefix('^') {
+        (name, Form::Capital)
+    } else {
+        (slot, Form::Plain)
+    };
+    Piece::Slot { name, form }
 }
