@@ -1,6 +1,8 @@
 //! Record batches. No code iterates over single offsets, so the cost of a batch is independent of
 //! its size.
 
+use std::ops::Range;
+
 use super::ids::{LeaderEpoch, Offset, ProducerId};
 
 /// The batch header fields of an idempotent producer (KIP-98).
@@ -74,6 +76,14 @@ impl Batch {
     /// The offset after the batch's last record.
     pub fn end(&self) -> Offset {
         self.base.plus(self.count)
+    }
+
+    /// The numbers of the batch's records. `None` for a marker and for the start section's records.
+    pub fn records(&self) -> Option<Range<u64>> {
+        match self.payload {
+            Payload::Records { first } => Some(first..first.saturating_add(self.count)),
+            Payload::Before | Payload::Marker { .. } => None,
+        }
     }
 
     /// The sequence number of the last record; wraps after 2147483647.

@@ -1,7 +1,7 @@
 //! Notes on settings that have no effect, or whose effect differs from their configured value.
 
 use highwater_core::kafka::map::Set;
-use highwater_core::kafka::record::Payload;
+use highwater_core::kafka::record::Batch;
 use highwater_core::kafka::settings::Acks;
 use highwater_core::scenario::value::{Action, Produce, Scenario};
 use highwater_core::sim::Run;
@@ -46,13 +46,9 @@ pub fn not_in_force(text: &Text, run: &Run, names_elr: bool) -> Vec<String> {
 /// Whether any replica ends with the same batch twice.
 fn has_duplicate(run: &Run) -> bool {
     run.last().cluster().brokers.iter().any(|broker| {
-        let batches = broker.log.batches().iter();
-        let mut firsts = batches.filter_map(|it| match it.payload {
-            Payload::Records { first } => Some(first),
-            _ => None,
-        });
+        let mut batches = broker.log.batches().iter().filter_map(Batch::records);
         let mut seen = Set::new();
-        firsts.any(|first| !seen.insert(first))
+        batches.any(|records| !seen.insert(records.start))
     })
 }
 

@@ -214,22 +214,17 @@ pub(super) fn mark_losses(logs: &mut [Vec<Cell>], rows: &RecordRows) {
 
 /// The offsets of every copy of a record in `log` but the first.
 fn duplicates(log: &Log) -> Vec<Range<Offset>> {
-    let numbers = |batch: &Batch| match batch.payload {
-        Payload::Records { first } => Some(first..first + batch.count),
-        _ => None,
-    };
-
     let batches = log.batches();
     let mut next_new = 0;
     let mut found = Vec::new();
     for (index, batch) in batches.iter().enumerate() {
-        let Some(own) = numbers(batch) else { continue };
+        let Some(own) = batch.records() else { continue };
         // Only a batch that starts at or below the highest number so far can repeat records.
         if own.start < next_new {
             let offset = |number: u64| batch.base.plus(number - own.start);
             let shared = batches[..index]
                 .iter()
-                .filter_map(numbers)
+                .filter_map(Batch::records)
                 .map(|other| other.start.max(own.start)..other.end.min(own.end))
                 .filter(|shared| !shared.is_empty());
             found.extend(shared.map(|shared| offset(shared.start)..offset(shared.end)));

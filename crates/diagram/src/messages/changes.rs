@@ -7,7 +7,7 @@ use highwater_core::sim::Run;
 use highwater_i18n::{Arg, Text, say};
 use highwater_summary::{ClusterStatus, RunIndex};
 
-use super::retries::{Retries, first_record};
+use super::retries::Retries;
 use crate::checkpoint::has_older_hw;
 
 /// The state that decides how the sequence diagram draws each broker's vertical line.
@@ -89,7 +89,7 @@ impl<'a> NoteWriter<'a> {
                 let note = format!("LEO {from} → {leo}");
                 if self.retries.duplicates.contains(&event.id) {
                     let records = Arg::Records {
-                        first: first_record(batch)?,
+                        first: batch.records()?.start,
                         count: batch.count,
                     };
                     return Some((broker, say!(text, MessagesDuplicate, records, note)));

@@ -9,19 +9,16 @@ use highwater_core::kafka::event::{Event, EventKind, Loss};
 use highwater_core::kafka::ids::MessageId;
 use highwater_core::kafka::map::Map;
 use highwater_core::kafka::message::{Body, Message, Node};
-use highwater_core::kafka::record::{Batch, Payload};
+use highwater_core::kafka::record::Batch;
 use highwater_core::sim::{MessageRecord, Run};
 
 use highwater_summary::Prominence;
 
-/// An index of a run's messages: which are idle (polling, heartbeats or repeated failures), and
-/// which records each carries.
+/// An index of a run's idle messages: polling, heartbeats and repeated failures.
 #[derive(Clone, Debug, Default)]
 pub struct MessageIndex {
     /// Whether each message is more than idle polling, indexed by message id.
     is_significant: Vec<bool>,
-    /// The batches in each message as (first record, count), indexed by message id.
-    carried_records: Vec<Vec<(u64, u64)>>,
 }
 
 impl MessageIndex {
@@ -31,11 +28,6 @@ impl MessageIndex {
                 .messages
                 .iter()
                 .map(|m| is_always_significant(&m.message.body))
-                .collect(),
-            carried_records: run
-                .messages
-                .iter()
-                .map(|m| records(run, &m.message))
                 .collect(),
         };
 
@@ -56,15 +48,6 @@ impl MessageIndex {
             .iter()
             .filter(|is_significant| !**is_significant)
             .count()
-    }
-
-    /// Whether the message carries record number `record`, or is the response to a produce request
-    /// that did.
-    pub fn carries(&self, id: MessageId, record: u64) -> bool {
-        let batches = self.carried_records.get(id.0 as usize);
-        let holds =
-            |(first, count): &(u64, u64)| *first <= record && record < first.saturating_add(*count);
-        batches.is_some_and(|list| list.iter().any(holds))
     }
 
     /// Marks a message as significant if its arrival led to a significant event. An event's trigger
@@ -252,21 +235,17 @@ pub fn loss(run: &Run, message: &MessageRecord) -> Option<Loss> {
     }
 }
 
-/// The first record and the count of each batch that a message carries or responds to.
-fn records(run: &Run, message: &Message) -> Vec<(u64, u64)> {
-    let of = |batch: &Batch| match batch.payload {
-        Payload::Records { first } => Some((first, batch.count)),
-        _ => None,
-    };
-
+/// Whether `message` carries record number `record`, or is the response to a produce request that
+/// did.
+pub(super) fn carries(run: &Run, message: &Message, record: u64) -> bool {
+    let has_record = |batch: &Batch| batch.records().is_some_and(|it| it.contains(&record));
     match &message.body {
-        Body::ProduceRequest(request) => of(&request.batch).into_iter().collect(),
+        Body::ProduceRequest(request) => has_record(&request.batch),
         Body::ProduceResponse(_) => message
             .reply_to
             .and_then(|id| run.messages.get(id.0 as usize))
-            .map(|request| records(run, &request.message))
-            .unwrap_or_default(),
-        Body::FetchResponse(response) => response.batches.iter().filter_map(of).collect(),
-        _ => Vec::new(),
+            .is_some_and(|request| carries(run, &request.message, record)),
+        Body::FetchResponse(response) => response.batches.iter().any(has_record),
+        _ => false,
     }
 }

@@ -4,7 +4,7 @@ use highwater_core::kafka::event::EventKind;
 use highwater_core::kafka::ids::{BrokerId, EventId, MessageId, Offset};
 use highwater_core::kafka::map::{Map, Set};
 use highwater_core::kafka::message::{Body, Message};
-use highwater_core::kafka::record::{Batch, Payload};
+use highwater_core::kafka::record::Payload;
 use highwater_core::sim::Run;
 
 #[derive(Clone, Debug, Default)]
@@ -34,9 +34,9 @@ impl Retries {
                     let Message { body, reply_to, .. } = &*run.messages[id.0 as usize].message;
                     match body {
                         Body::ProduceRequest(request) => {
-                            let is_retry = first_record(request.batch)
-                                .is_some_and(|first| !sent.insert(first));
-                            if is_retry {
+                            if let Some(records) = request.batch.records()
+                                && !sent.insert(records.start)
+                            {
                                 found.requests.insert(id);
                             }
                         }
@@ -59,7 +59,7 @@ impl Retries {
                     send,
                     ..
                 } => {
-                    let Some(first) = first_record(batch) else {
+                    let Payload::Records { first } = batch.payload else {
                         continue;
                     };
                     let lowest = *stored.entry((broker, first)).or_insert(batch.base);
@@ -86,12 +86,5 @@ impl Retries {
     /// The first append of a duplicate by a leader.
     pub fn first_duplicate(&self) -> Option<EventId> {
         self.duplicates.first().copied()
-    }
-}
-
-pub(super) fn first_record(batch: Batch) -> Option<u64> {
-    match batch.payload {
-        Payload::Records { first } => Some(first),
-        _ => None,
     }
 }

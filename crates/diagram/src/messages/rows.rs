@@ -16,7 +16,7 @@ use highwater_i18n::{Text, say};
 use highwater_summary::ClusterStatus;
 
 use super::changes::{BrokerRoles, NoteWriter};
-use super::idle::{MessageIndex, is_fetch_without_records};
+use super::idle::{MessageIndex, carries, is_fetch_without_records};
 use super::layout::Layout;
 use super::retries::Retries;
 use crate::clock::{Clock, Segment, SegmentKind};
@@ -193,7 +193,7 @@ pub fn build_rows(
             arrow.idle = is_idle_or_hidden;
             arrow.carries = layout
                 .record
-                .is_some_and(|number| index.carries(record.id, number));
+                .is_some_and(|number| carries(run, &record.message, number));
             let row = new_row(RowKind::Message(arrow), label);
             if is_idle_or_hidden && !layout.idle {
                 collector.idle.push(Some(row));

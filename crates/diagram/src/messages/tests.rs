@@ -193,8 +193,11 @@ fn no_text_overlaps_or_leaves_the_drawing() {
 
 #[test]
 fn a_record_is_followed_from_message_to_message() {
-    let (run, index) = of(ONE);
-    let carried = run.messages.iter().filter(|m| index.carries(m.id, 1));
+    let (run, _) = of(ONE);
+    let carried = run
+        .messages
+        .iter()
+        .filter(|m| idle::carries(&run, &m.message, 1));
     let kinds: Vec<bool> = carried
         .map(|m| matches!(m.message.body, Body::FetchResponse(_)))
         .collect();
@@ -206,7 +209,11 @@ fn a_record_is_followed_from_message_to_message() {
         "{kinds:?}"
     );
     assert_eq!(kinds.len(), 5, "{kinds:?}");
-    assert!(run.messages.iter().all(|m| !index.carries(m.id, 2)));
+    assert!(
+        run.messages
+            .iter()
+            .all(|m| !idle::carries(&run, &m.message, 2))
+    );
 }
 
 #[test]

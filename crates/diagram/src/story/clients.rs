@@ -160,14 +160,11 @@ impl RecordGroup {
         lane: Lane,
     ) -> [RecordGroup; 2] {
         let all = RecordGroup::from_marks(context, &mut context.losses(lane));
-        let has = |batch: &Batch, record: u64| match batch.payload {
-            Payload::Records { first } => (first..first + batch.count).contains(&record),
-            _ => false,
-        };
+        let has = |batch: &Batch, record| batch.records().is_some_and(|it| it.contains(record));
         let (offline, lost) = all
             .records
             .iter()
-            .partition(|record| has_offline_copy(context, cluster, |batch| has(batch, **record)));
+            .partition(|record| has_offline_copy(context, cluster, |batch| has(batch, *record)));
         [lost, offline].map(|records| RecordGroup {
             records,
             waits: None,

@@ -4,16 +4,13 @@ use highwater_core::kafka::broker::Broker;
 use highwater_core::kafka::cause::Rule;
 use highwater_core::kafka::event::{Event, EventKind};
 use highwater_core::kafka::ids::{BrokerId, Offset};
-use highwater_core::kafka::record::{Batch, Payload};
+use highwater_core::kafka::record::Batch;
 
 use super::{Join, PerRecord, RecordRow, RowMark, Span};
 
 /// The number and the offset of each record in `batch`.
 pub(super) fn entries(batch: &Batch) -> impl Iterator<Item = (u64, Offset)> + use<> {
-    let records = match batch.payload {
-        Payload::Records { first } => first..first + batch.count,
-        Payload::Before | Payload::Marker { .. } => 0..0,
-    };
+    let records = batch.records().unwrap_or_default();
     records.zip((batch.base.0..).map(Offset))
 }
 
