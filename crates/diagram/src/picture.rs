@@ -29,6 +29,15 @@ pub struct Figure {
 }
 
 impl Figure {
+    /// A figure that has a size, but no content yet.
+    fn blank(width: u32, height: u32) -> Figure {
+        Figure {
+            markup: String::new(),
+            width,
+            height,
+        }
+    }
+
     /// Draws a paragraph wrapped to `width`. As in HTML, consecutive white space becomes one space.
     pub fn paragraph(style: TextStyle, text: &str, width: u32) -> Figure {
         let mut flow = TextFlow::new(width);

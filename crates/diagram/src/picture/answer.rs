@@ -37,11 +37,7 @@ fn draw_tile_row(parts: &[PartText], tile_width: u32, width: u32) -> Figure {
     let height = contents.iter().map(|c| c.height).max().unwrap_or(0) + PADDING;
 
     let tiles = parts.iter().zip(&contents).map(|(part, content)| {
-        let mut tile = Figure {
-            width: tile_width,
-            height,
-            ..Figure::default()
-        };
+        let mut tile = Figure::blank(tile_width, height);
         let background = severity_classes(part.severity).background;
         tile.rect(background, [0, 0, tile_width, height], 6);
         tile.place(content, PADDING, PADDING / 2);

@@ -59,10 +59,7 @@ pub(super) struct TextFlow {
 impl TextFlow {
     pub fn new(width: u32) -> TextFlow {
         TextFlow {
-            figure: Figure {
-                width,
-                ..Figure::default()
-            },
+            figure: Figure::blank(width, 0),
             x: 0,
         }
     }

@@ -232,11 +232,7 @@ impl<'a> TableLayout<'a> {
             .flat_map(|row| [self.draw_idle_gap(row), self.draw_row(row)]);
         let content = Figure::column(0, [titles, subtitles].into_iter().chain(rows));
 
-        let mut table = Figure {
-            width: self.width,
-            height: content.height + GAP,
-            ..Figure::default()
-        };
+        let mut table = Figure::blank(self.width, content.height + GAP);
         for (x, width) in panels {
             table.rect("x-panel", [x, 0, width, table.height], PANEL_CORNER_RADIUS);
         }
@@ -300,10 +296,7 @@ impl<'a> TableLayout<'a> {
 
         let top = above.height;
         let bottom = (above.height + content.height).max(LINE_HEIGHT) + 2;
-        let mut figure = Figure {
-            height: bottom,
-            ..Figure::default()
-        };
+        let mut figure = Figure::blank(0, bottom);
         if top > 0 {
             figure.rect("x-paper", [0, 0, self.width, top], 0);
         }

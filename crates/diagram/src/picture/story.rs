@@ -348,11 +348,7 @@ fn draw_replica_cell(name: &str, cell: &ReplicaCell, width: u32) -> Figure {
         } else {
             ("x-lag-bar", "x-quiet")
         };
-        let mut bar = Figure {
-            width,
-            height: 4,
-            ..Figure::default()
-        };
+        let mut bar = Figure::blank(width, 4);
         bar.rect(class, [0, 2, width * lag.percent / 100, 2], 1);
         let words = TextStyle::new(ink, 12, lag.contributes_to_loss);
         parts.extend([bar, Figure::paragraph(words, &lag.text, width + PADDING)]);
