@@ -2,7 +2,8 @@
 
 use highwater_core::kafka::message::Node;
 use highwater_i18n::arg::{broker_list, record_range};
-use highwater_i18n::{Key, Text, say};
+use highwater_i18n::keys::slot;
+use highwater_i18n::{Arg, Key, Text, say};
 use highwater_summary::{WaitReason, in_sync_without};
 
 use super::log::entries;
@@ -39,45 +40,36 @@ pub fn counts(text: &Text, snapshot: &ClusterSnapshot, node: Node, parts: Parts)
         }
     };
     let mut counts = Vec::new();
-    let mut add = |mark, n: u64, words: &dyn Fn(u64) -> String| {
+    let mut add = |mark, n: u64, key| {
         if n > 0 {
-            let text = words(n);
+            let text = match key {
+                Key::RowWaiting => waiting(text, snapshot, rows, n),
+                _ => text.fill(key, &[(slot::n, Arg::Number(n))]),
+            };
             counts.push(Count { mark, text });
         }
     };
 
-    add(Acked, row.count(Acked), &|n| say!(text, RowAcked, n));
-    add(Unconfirmed, row.count(Unconfirmed), &|n| {
-        say!(text, RowUnconfirmed, n)
-    });
+    add(Acked, row.count(Acked), Key::RowAcked);
+    add(Unconfirmed, row.count(Unconfirmed), Key::RowUnconfirmed);
     // As in the Writes tile, the failed sends include those with an unknown result.
     let unknown = row.count(Unknown);
     if row.count(Failed) > 0 {
-        add(Failed, row.count(Failed) + unknown, &|n| {
-            say!(text, RowFailed, n)
-        });
-        add(Unknown, unknown, &|n| say!(text, RowSomeUnknown, n));
+        add(Failed, row.count(Failed) + unknown, Key::RowFailed);
+        add(Unknown, unknown, Key::RowSomeUnknown);
     } else {
-        add(Unknown, unknown, &|n| say!(text, RowAllUnknown, n));
+        add(Unknown, unknown, Key::RowAllUnknown);
     }
-    add(Waiting, noticeable(Waiting), &|n| {
-        waiting(text, snapshot, rows, n)
-    });
+    add(Waiting, noticeable(Waiting), Key::RowWaiting);
 
-    add(Read, row.count(Read), &|n| say!(text, RowRead, n));
-    add(Unread, noticeable(Unread), &|n| say!(text, RowUnread, n));
+    add(Read, row.count(Read), Key::RowRead);
+    add(Unread, noticeable(Unread), Key::RowUnread);
     if parts.has(FigurePart::Hw) {
-        add(Unreadable, noticeable(Unreadable), &|n| {
-            say!(text, RowUnreadable, n)
-        });
+        add(Unreadable, noticeable(Unreadable), Key::RowUnreadable);
     }
 
-    add(Duplicated, row.count(Duplicated), &|n| {
-        say!(text, RowDuplicated, n)
-    });
-    add(Reordered, row.count(Reordered), &|n| {
-        say!(text, RowReordered, n)
-    });
+    add(Duplicated, row.count(Duplicated), Key::RowDuplicated);
+    add(Reordered, row.count(Reordered), Key::RowReordered);
 
     if !matches!(node, Node::Broker(_)) {
         insert_loss(text, row, &mut counts);
