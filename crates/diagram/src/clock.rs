@@ -33,7 +33,7 @@ const FOLDED_LENGTH: Tenths = px(30);
 /// The length on the time axis of an idle period that the user has opened.
 const OPENED_LENGTH: Tenths = px(240);
 /// The maximum y coordinate on the time axis. The limit keeps callers' arithmetic from overflowing.
-const MAX_Y: i64 = (Tenths::MAX / 4) as i64;
+const MAX_Y: Tenths = Tenths::MAX / 4;
 
 /// Decides the scale at which a [`Segment`] is drawn.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -154,8 +154,7 @@ fn segments(times: &[u64], rate: Tenths, opened: &Set<Millis>) -> Vec<Segment> {
     let longest_linear = MAX_LINEAR_IDLE_MS.max(u64::from(ms_in_two_folded_lengths));
 
     let mut segments = Vec::new();
-    for pair in times.windows(2) {
-        let [before, after] = pair else { continue };
+    for [before, after] in times.array_windows() {
         if after.saturating_sub(*before) <= longest_linear {
             continue;
         }
@@ -182,24 +181,16 @@ fn push_segment(segments: &mut Vec<Segment>, to: Millis, kind: SegmentKind, rate
     let from = segments.last().map_or(Millis(0), |last| last.to);
     let top = segments.last().map_or(0, |last| last.bottom);
     let length = match kind {
-        SegmentKind::Span => i64::from(rate).saturating_mul(saturating_i64(to.since(from))),
-        SegmentKind::Folded => i64::from(FOLDED_LENGTH),
-        SegmentKind::Opened => i64::from(OPENED_LENGTH),
+        SegmentKind::Span => rate.saturating_mul(to.since(from).0.try_into().unwrap_or(MAX_Y)),
+        SegmentKind::Folded => FOLDED_LENGTH,
+        SegmentKind::Opened => OPENED_LENGTH,
     };
 
     segments.push(Segment {
         from,
         to,
         top,
-        bottom: clamp_y(i64::from(top).saturating_add(length)),
+        bottom: top.saturating_add(length).min(MAX_Y),
         kind,
     });
-}
-
-fn saturating_i64(t: Millis) -> i64 {
-    i64::try_from(t.0).unwrap_or(i64::MAX)
-}
-
-fn clamp_y(y: i64) -> Tenths {
-    Tenths::try_from(y.clamp(-MAX_Y, MAX_Y)).unwrap_or(0)
 }

@@ -86,13 +86,7 @@ impl Commits {
 
 impl Replica {
     fn truncate(&mut self, leo: Offset) {
-        self.log.retain_mut(|batch| {
-            let Some(kept) = batch.up_to(leo) else {
-                return false;
-            };
-            *batch = kept;
-            true
-        });
+        self.log = self.log.iter().filter_map(|it| it.up_to(leo)).collect();
     }
 }
 

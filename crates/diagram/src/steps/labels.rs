@@ -140,15 +140,12 @@ pub fn election_label(text: &Text, election: Election) -> String {
     }
 }
 
-/// Explains why consumers cannot read a record at time `at`. A transaction blocks reads even after
-/// it ends, because the LSO waits for its marker. The text is then like "transaction 1 is
-/// committed, but waits for its COMMIT marker".
-fn explain_unreadable_record(text: &Text, index: &RunIndex, by: &Blocker, at: Millis) -> String {
-    let Blocker::OpenTransaction { transaction: n, .. } = *by else {
-        return blocker(text, by);
-    };
+/// Explains why transaction `n` blocks reads at time `at`. It does so even after it ends, because
+/// the LSO waits for its marker, as in "transaction 1 is committed, but waits for its COMMIT
+/// marker".
+pub fn describe_transaction_wait(text: &Text, index: &RunIndex, n: u32, at: Millis) -> String {
     match index.transaction_state_at(n, at) {
-        TransactionState::Began => blocker(text, by),
+        TransactionState::Began => say!(text, BlockerTransaction, n),
         TransactionState::Committed => say!(text, BlockerCommitMarker, n),
         TransactionState::Aborted => say!(text, BlockerAbortMarker, n),
     }
@@ -332,7 +329,10 @@ impl<'a> Labeller<'a> {
                 let brokers: Vec<_> = brokers.iter().collect();
                 say!(text, TimelineHwWaits, brokers)
             }
-            Some(by) => explain_unreadable_record(text, self.index, by, at),
+            Some(&Blocker::OpenTransaction { transaction, .. }) => {
+                describe_transaction_wait(text, self.index, transaction, at)
+            }
+            Some(by) => blocker(text, by),
         };
         plain_label(say!(text, TimelineDetail, a = hidden, b = reason))
     }

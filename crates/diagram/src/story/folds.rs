@@ -208,26 +208,15 @@ impl Story {
 /// The line for `n` hidden scenes that take `times` in runs A and B. It gives a time only if a long
 /// pause would fit in it.
 fn fold_line(text: &Text, n: usize, times: [Millis; 2], list: &str) -> String {
+    let in_run = |side: Side, wait: String| {
+        say!(text, StoryFoldOverInRun, n, wait, run = side.letter(), list)
+    };
     match times.map(|time| (time >= LONG_PAUSE).then(|| duration(time))) {
         [None, None] => say!(text, StoryFold, n, list),
         [Some(wait), Some(b)] if wait == b => say!(text, StoryFoldOver, n, wait, list),
         [Some(a), Some(b)] => say!(text, StoryFoldOverInBoth, n, a, b, list),
-        [Some(wait), None] => say!(
-            text,
-            StoryFoldOverInRun,
-            n,
-            wait,
-            run = Side::A.letter(),
-            list
-        ),
-        [None, Some(wait)] => say!(
-            text,
-            StoryFoldOverInRun,
-            n,
-            wait,
-            run = Side::B.letter(),
-            list
-        ),
+        [Some(wait), None] => in_run(Side::A, wait),
+        [None, Some(wait)] => in_run(Side::B, wait),
     }
 }
 

@@ -1,11 +1,11 @@
 //! Words a [`WaitReason`] briefly enough for the consumer's cell.
 
-use highwater_core::kafka::event::TransactionState;
 use highwater_i18n::arg::broker_list;
 use highwater_i18n::say;
 use highwater_summary::WaitReason;
 
 use super::context::SceneContext;
+use crate::steps::labels::describe_transaction_wait;
 
 /// For example, "waiting for broker 3". `None` if the cell needs no words for the reason.
 pub fn describe_wait(context: &SceneContext<'_>, reason: &WaitReason) -> Option<String> {
@@ -35,11 +35,7 @@ pub fn describe_wait(context: &SceneContext<'_>, reason: &WaitReason) -> Option<
         Transaction { number: n, .. }
         | MarkerLost { number: n, .. }
         | HangingTransaction { number: n, .. } => {
-            match context.index().transaction_state_at(*n, context.end.at) {
-                TransactionState::Began => say!(text, BlockerTransaction, n),
-                TransactionState::Committed => say!(text, BlockerCommitMarker, n),
-                TransactionState::Aborted => say!(text, BlockerAbortMarker, n),
-            }
+            describe_transaction_wait(text, context.index(), *n, context.end.at)
         }
         FollowerHw(broker) | ReadReplicaNotFetching(broker) | ConsumerAtStalledFollower(broker) => {
             say!(text, BlockerFollowerHw, broker)
