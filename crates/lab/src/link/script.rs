@@ -61,11 +61,10 @@ pub fn shorten(text: &str) -> String {
 pub fn lengthen(short: &str) -> String {
     let mut out = String::with_capacity(short.len() * 2);
     let mut unterminated = false;
-    let mut rest = short;
-
-    loop {
-        let end = line_end(rest);
-        let (line, after) = rest.split_at_checked(end).unwrap_or((rest, ""));
+    for (index, line) in split_lines(short).enumerate() {
+        if index > 0 {
+            out.push('\n');
+        }
         match line.strip_prefix(VERBATIM) {
             Some(line) => unterminated |= unescape(&mut out, line),
             None => {
@@ -73,13 +72,6 @@ pub fn lengthen(short: &str) -> String {
                 unterminated |= unescape(&mut words, line);
                 expand_line(&mut out, &words);
             }
-        }
-        match after.strip_prefix('~') {
-            Some(next) => {
-                out.push('\n');
-                rest = next;
-            }
-            None => break,
         }
     }
 
@@ -89,17 +81,14 @@ pub fn lengthen(short: &str) -> String {
     out
 }
 
-/// The index of the first unescaped `~`, or the length of `text`.
-fn line_end(text: &str) -> usize {
+/// Splits at each unescaped `~`.
+fn split_lines(short: &str) -> impl Iterator<Item = &str> {
     let mut escaped = false;
-    for (at, c) in text.char_indices() {
-        match c {
-            '~' if !escaped => return at,
-            '!' => escaped = !escaped,
-            _ => escaped = false,
-        }
-    }
-    text.len()
+    short.split(move |c| {
+        let ends_line = c == '~' && !escaped;
+        escaped = c == '!' && !escaped;
+        ends_line
+    })
 }
 
 fn escape(out: &mut String, text: &str) {
