@@ -42,6 +42,11 @@ const OPEN_ALL_KEYWORD: &str = "all";
 /// The languages that the `lang` parameter accepts, alone or with subtags, as in `ko-KR`.
 const LANGUAGES: &[&str] = &["en", "ko", "zh"];
 
+const EXPECTED_TIME: Expected = Expected::Time {
+    min: Millis(0),
+    max: time::LONGEST,
+};
+
 /// Parses a link or its query. Invalid parameters are reported and skipped.
 pub fn read(link: &str) -> Link {
     let mut read = Link::default();
@@ -110,10 +115,6 @@ pub fn place_name(name: &str) -> &str {
 /// Applies one parameter to `view`. On failure, returns the valid values.
 fn apply(view: &mut View, name: &str, given: &str) -> Result<(), Expected> {
     let value = given.trim();
-    let expected_time = Expected::Time {
-        min: Millis(0),
-        max: time::LONGEST,
-    };
 
     match name {
         "v" => {
@@ -126,7 +127,7 @@ fn apply(view: &mut View, name: &str, given: &str) -> Result<(), Expected> {
         "scenario" => view.content = Content::Library(value.to_owned()),
         "recording" => view.content = Content::Recording(value.to_owned()),
         "script" => view.content = Content::Script(script::lengthen(given)),
-        "at" => view.playhead = Some(playhead(value).ok_or(expected_time)?),
+        "at" => view.playhead = Some(playhead(value).ok_or(EXPECTED_TIME)?),
         "live" if ["on", "off"].contains(&value) => view.is_live = value == "on",
         "live" => return Err(Expected::OneOf(&["on", "off"])),
         _ if let Some(toggle) = flipped_toggle(name) => {
@@ -142,10 +143,10 @@ fn apply(view: &mut View, name: &str, given: &str) -> Result<(), Expected> {
         },
         "open" => {
             for word in value.split(',') {
-                match time::read(word).filter(|at| *at <= time::LONGEST) {
-                    Some(at) => view.open.push(at.0),
-                    None if word == OPEN_ALL_KEYWORD => view.idle = true,
-                    None => return Err(expected_time),
+                if word == OPEN_ALL_KEYWORD {
+                    view.idle = true;
+                } else {
+                    view.open.push(parse_time(word)?.0);
                 }
             }
         }
@@ -254,8 +255,12 @@ pub fn playhead(value: &str) -> Option<Playhead> {
         Some((at, position)) if position.parse::<u32>().is_ok() => (at, position.parse().ok()?),
         _ => (value, 0),
     };
-    let at = time::read(at).filter(|at| *at <= time::LONGEST)?;
-    Some(Playhead::At(at.0, position))
+    Some(Playhead::At(parse_time(at).ok()?.0, position))
+}
+
+pub(super) fn parse_time(word: &str) -> Result<Millis, Expected> {
+    let at = time::read(word).filter(|at| *at <= time::LONGEST);
+    at.ok_or(EXPECTED_TIME)
 }
 
 /// Encodes `view` as a URL query, including the leading `?`.

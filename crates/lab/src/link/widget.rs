@@ -4,11 +4,12 @@
 mod errors;
 
 use highwater_core::kafka::ids::{BrokerId, Millis};
-use highwater_core::scenario::{Counted, Expected, names, nearest, time};
+use highwater_core::scenario::{Counted, Expected, names, nearest};
 use highwater_diagram::part::{FigurePart, PartView};
 use highwater_diagram::style::Theme;
 use highwater_summary::scenes::FetchRows;
 
+use super::v1;
 use super::{LinkError, query};
 use crate::controls::{Button, Buttons};
 use crate::figure::names::is_broker_name;
@@ -17,16 +18,6 @@ use crate::snippet::hosting;
 use crate::toggle::Toggle;
 pub use errors::{error_messages, with_view_suggestion};
 
-/// The setting names that the `controls` attribute accepts, besides their aliases and `none`.
-const TOGGLES: &[&str] = &{
-    let mut names = [""; Toggle::ALL.len()];
-    let mut index = 0;
-    while index < names.len() {
-        names[index] = control_name(Toggle::ALL[index]);
-        index += 1;
-    }
-    names
-};
 /// The valid values of the widget's `question` attribute, which selects the outcome that the reader
 /// predicts.
 pub const QUESTIONS: &[&str] = &["lost", "acknowledged", "visible", "leader"];
@@ -172,7 +163,7 @@ impl WidgetOptions {
 }
 
 /// A toggle's name in the `controls` attribute.
-pub const fn control_name(toggle: Toggle) -> &'static str {
+pub fn control_name(toggle: Toggle) -> &'static str {
     match toggle {
         Toggle::Acks => "acks",
         Toggle::MinIsr => "min.insync.replicas",
@@ -285,7 +276,12 @@ fn read_attribute(options: &mut WidgetOptions, address: &str, name: &str, value:
                 options.figure.scene_titles.push(title);
             }
         }
-        _ => set_attribute(options, name, &value.trim().to_ascii_lowercase()),
+        _ => {
+            let word = value.trim().to_ascii_lowercase();
+            if let Err(expected) = set_attribute(options, name, &word) {
+                reject_attribute(options, name, &word, expected);
+            }
+        }
     }
 }
 
@@ -373,7 +369,9 @@ fn set_question(options: &mut WidgetOptions, value: &str) {
     }
 }
 
-fn set_attribute(options: &mut WidgetOptions, name: &str, word: &str) {
+/// Applies an attribute that is not free text. On failure, returns the valid values. A list reports
+/// its invalid items itself.
+fn set_attribute(options: &mut WidgetOptions, name: &str, word: &str) -> Result<(), Expected> {
     match name {
         "show" => {
             let shown = parse_parts(options, name, word, PartView::IN_SHOW_ATTRIBUTE);
@@ -392,65 +390,46 @@ fn set_attribute(options: &mut WidgetOptions, name: &str, word: &str) {
             options.figure.parts = options.figure.parts.without(hidden);
         }
         "controls" => {
+            let names = Toggle::ALL.map(control_name);
             options.figure.controls.clear();
             for word in split_list(word).filter(|word| *word != "none") {
                 match Toggle::from_name(word) {
                     Some(toggle) => options.figure.controls.push(toggle),
-                    None => reject_attribute(options, name, word, Expected::OneOf(TOGGLES)),
+                    None => reject_attribute(options, name, word, Expected::Words(names.into())),
                 }
             }
         }
         "buttons" => set_buttons(options, word),
-        "start" => options.start = parse_time(options, name, word),
-        "end" => options.end = parse_time(options, name, word),
-        "theme" => match Theme::of(word) {
-            Some(theme) => options.figure.theme = theme,
-            None => reject_attribute(options, name, word, Expected::OneOf(THEMES)),
-        },
+        "start" => options.start = Some(v1::parse_time(word)?),
+        "end" => options.end = Some(v1::parse_time(word)?),
+        "theme" => options.figure.theme = Theme::of(word).ok_or(Expected::OneOf(THEMES))?,
         "layout" if LAYOUTS.contains(&word) => options.figure.parts.tree = word == "tree",
-        "layout" => reject_attribute(options, name, word, Expected::OneOf(LAYOUTS)),
+        "layout" => return Err(Expected::OneOf(LAYOUTS)),
         "fetch-rows" => match word {
             "merged" => options.figure.fetch_rows = FetchRows::Merged,
             "each" => options.figure.fetch_rows = FetchRows::Each,
-            _ => reject_attribute(options, name, word, Expected::OneOf(&["merged", "each"])),
+            _ => return Err(Expected::OneOf(&["merged", "each"])),
         },
         "load" if LOADS.contains(&word) => {}
-        "load" => reject_attribute(options, name, word, Expected::OneOf(LOADS)),
+        "load" => return Err(Expected::OneOf(LOADS)),
         "answer" => match word {
             "" | "on" | "true" => {}
             "short" => options.figure.answer = AnswerLength::Short,
             "off" | "false" => options.figure.answer = AnswerLength::Off,
-            _ => reject_attribute(
-                options,
-                name,
-                word,
-                Expected::OneOf(&["on", "short", "off"]),
-            ),
+            _ => return Err(Expected::OneOf(&["on", "short", "off"])),
         },
         "autoplay" => match word {
             "" | "on" | "true" | "autoplay" => options.autoplay = true,
             "off" | "false" => {}
-            _ => reject_attribute(options, name, word, Expected::OneOf(&["on", "off"])),
+            _ => return Err(Expected::OneOf(&["on", "off"])),
         },
         // `height` is the only attribute left.
-        _ => match parse_height(word) {
-            Some(height) => options.height = height,
-            None => {
-                let (min, max) = (HEIGHT_LIMITS.0.into(), HEIGHT_LIMITS.1.into());
-                reject_attribute(options, name, word, Expected::Number { min, max });
-            }
-        },
+        _ => {
+            let (min, max) = (HEIGHT_LIMITS.0.into(), HEIGHT_LIMITS.1.into());
+            options.height = parse_height(word).ok_or(Expected::Number { min, max })?;
+        }
     }
-}
-
-/// Parses the `start` or `end` attribute. An invalid time is reported in `options`.
-fn parse_time(options: &mut WidgetOptions, name: &str, word: &str) -> Option<Millis> {
-    let at = time::read(word).filter(|at| *at <= time::LONGEST);
-    if at.is_none() {
-        let (min, max) = (Millis(0), time::LONGEST);
-        reject_attribute(options, name, word, Expected::Time { min, max });
-    }
-    at
+    Ok(())
 }
 
 /// Parses the `show` or `hide` attribute. A word that names no [`FigurePart`] of `views` is skipped
