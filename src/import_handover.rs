@@ -4,6 +4,7 @@
 use highwater_i18n::Locale;
 use leptos::prelude::location;
 
+use crate::browser::history;
 use crate::browser::root;
 use crate::browser::storage::{keep_in_tab, take_from_tab};
 use crate::route::Route;
@@ -54,7 +55,5 @@ pub fn take_draft() -> Option<String> {
 
 /// Whether the lab redirected to the current page but could not store the pasted text for it.
 pub fn was_pasted_text_lost() -> bool {
-    location()
-        .hash()
-        .is_ok_and(|hash| hash == STORAGE_FAILED_FRAGMENT)
+    history::fragment() == STORAGE_FAILED_FRAGMENT
 }

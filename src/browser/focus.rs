@@ -21,7 +21,7 @@ pub fn after_render(id: impl Into<String>) {
 /// Focuses the element `id` now and keeps the scroll position.
 pub fn without_scrolling(id: &str) {
     if let Some(element) = document().get_element_by_id(id) {
-        focus_in_place(&element);
+        in_place(&element);
     }
 }
 
@@ -68,7 +68,7 @@ pub fn keep_in(scope: &str, successors: &'static [&'static str]) {
     request_animation_frame(move || {
         let is_shown = |element: Element| element.matches("body, [hidden], :disabled") == Ok(false);
         if !document().active_element().is_some_and(is_shown) && !first_in(&scope, successors) {
-            focus_in_place(&scope);
+            in_place(&scope);
         }
     });
 }
@@ -76,11 +76,11 @@ pub fn keep_in(scope: &str, successors: &'static [&'static str]) {
 fn first_in(scope: &Element, selectors: &[&str]) -> bool {
     let find = |selector: &&str| scope.query_selector(selector).ok()?;
     let mut matches = selectors.iter().filter_map(find);
-    matches.any(|element| focus_in_place(&element))
+    matches.any(|element| in_place(&element))
 }
 
-/// Returns whether the element has taken the focus.
-fn focus_in_place(element: &Element) -> bool {
+/// Focuses `element` and keeps the scroll position. Returns whether it has taken the focus.
+pub fn in_place(element: &Element) -> bool {
     let options = web_sys::FocusOptions::new();
     options.set_prevent_scroll(true);
     // SVG elements have the same method.

@@ -7,6 +7,7 @@ use highwater_lab::question::{self as model, Mode, Response};
 use leptos::prelude::*;
 use leptos::{ev, html};
 
+use crate::browser::focus;
 use crate::browser::{IS_IN_BROWSER, scroll};
 use crate::components::inline_code::inline;
 use crate::i18n::use_text;
@@ -73,9 +74,7 @@ impl QuestionForm {
 
         // The pressed button is about to be hidden.
         if let Some(status) = self.status.get_untracked() {
-            let options = web_sys::FocusOptions::new();
-            options.set_prevent_scroll(true);
-            let _ = status.focus_with_options(&options);
+            focus::in_place(&status);
         }
     }
 }

@@ -10,13 +10,9 @@ use leptos::prelude::*;
 use crate::i18n::use_text;
 use crate::store::use_lab;
 
-/// Lists the warnings of run A, then those that only run B has.
+/// Lists the warnings of one severity: those of run A, then those that only run B has.
 #[component]
-pub fn RunWarnings(
-    /// Limits the list to one severity.
-    #[prop(optional)]
-    only: Option<WarningSeverity>,
-) -> impl IntoView {
+pub fn RunWarnings(only: WarningSeverity) -> impl IntoView {
     let lab = use_lab();
     let text = use_text();
     move || {
@@ -30,7 +26,7 @@ pub fn RunWarnings(
         }
 
         all.into_iter()
-            .filter(|warning| only.is_none_or(|only| warning.severity == only))
+            .filter(|warning| warning.severity == only)
             .map(|warning| {
                 let (class, role) = match warning.severity {
                     WarningSeverity::Warning => ("lab-warning", "alert"),

@@ -11,8 +11,8 @@ use highwater_i18n::say;
 use highwater_lab::link::query::{encode, parameters};
 use highwater_lab::link::tracking::is_tracking;
 use leptos::prelude::*;
-use wasm_bindgen::JsValue;
 
+use crate::browser::history;
 use crate::components::what_if::WhatIfTable;
 use crate::i18n::use_text;
 use custom::CustomSearch;
@@ -92,8 +92,5 @@ fn replace_url(query: &SettingOverrides) {
         url.push('&');
     }
 
-    // A sandboxed frame cannot change its URL.
-    if let Ok(history) = window().history() {
-        let _ = history.replace_state_with_url(&JsValue::NULL, "", Some(url.trim_end_matches('&')));
-    }
+    history::write(None, Some(url.trim_end_matches('&')), false);
 }

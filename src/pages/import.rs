@@ -18,6 +18,7 @@ use leptos::prelude::*;
 use leptos::{ev, html};
 
 use crate::browser::observe::on_window;
+use crate::browser::scroll;
 use crate::browser::worker;
 use crate::components::job::{JobError, use_job};
 use crate::i18n::use_text;
@@ -59,7 +60,8 @@ pub fn ImportPage() -> impl IntoView {
             if let Err(error) = &result {
                 draft.error.set(Some(words::error(text, error)));
             } else if draft.take_scroll_request() {
-                request_animation_frame(move || scroll_to_headline(answer));
+                // On a phone, the report's headline is below the input.
+                scroll::reveal(answer);
             }
             report.set(result.ok().map(Arc::from));
         },
@@ -153,13 +155,4 @@ fn save_on_leaving(draft: Draft) {
             event.prevent_default();
         }
     });
-}
-
-/// Scrolls the report's headline into view, because on a phone it is below the input.
-fn scroll_to_headline(answer: NodeRef<html::Div>) {
-    if let Some(answer) = answer.get_untracked() {
-        let options = web_sys::ScrollIntoViewOptions::new();
-        options.set_block(web_sys::ScrollLogicalPosition::Nearest);
-        answer.scroll_into_view_with_scroll_into_view_options(&options);
-    }
 }

@@ -11,6 +11,7 @@ use leptos::prelude::*;
 use web_sys::{Element, MouseEvent};
 
 use super::board::Board;
+use super::record_row::point_at;
 use crate::i18n::use_text;
 use crate::store::use_lab;
 
@@ -109,11 +110,6 @@ pub fn ReplicaLog(board: Board, node: Node, is_leader: Memo<bool>) -> impl IntoV
         let record = record_at(&event).filter(|record| lab.selected.get() != Some(*record));
         lab.dispatch(Command::Select(record));
     };
-    let hover = move |record| {
-        if lab.hovered.get_untracked() != record {
-            lab.hovered.set(record);
-        }
-    };
 
     view! {
         <div
@@ -128,8 +124,8 @@ pub fn ReplicaLog(board: Board, node: Node, is_leader: Memo<bool>) -> impl IntoV
                     role="img"
                     aria-label=description
                     on:click=select
-                    on:pointerover=move |event| hover(record_at(&event))
-                    on:pointerleave=move |_| hover(None)
+                    on:pointerover=move |event| point_at(lab, record_at(&event))
+                    on:pointerleave=move |_| point_at(lab, None)
                 >
                     {row}
                 </div>

@@ -30,7 +30,7 @@ pub fn clear_column_on_outside_tap(has_rows: Memo<bool>) {
     });
 }
 
-fn point_at(lab: Lab, record: Option<u64>) {
+pub fn point_at(lab: Lab, record: Option<u64>) {
     if lab.hovered.get_untracked() != record {
         lab.hovered.set(record);
     }

@@ -1,9 +1,10 @@
 //! Scrolls a diagram to one of its rows. Only [`reveal_in_host`] uses `scrollIntoView`, which also
 //! scrolls the page that embeds a widget.
 
+use crate::browser::scroll::bring_into_view;
 use leptos::html::Div;
 use leptos::prelude::*;
-use web_sys::{DomRect, ScrollIntoViewOptions, ScrollLogicalPosition};
+use web_sys::DomRect;
 
 /// The height in px of the sticky headings, which may cover the top of the scrolling area.
 const HEADINGS_HEIGHT: f64 = 80.0;
@@ -44,9 +45,7 @@ pub fn reveal_in_host(selectors: &'static [&'static str]) {
     request_animation_frame(move || {
         let find = |selector: &&str| document().query_selector(selector).ok().flatten();
         if let Some(target) = selectors.iter().find_map(find) {
-            let options = ScrollIntoViewOptions::new();
-            options.set_block(ScrollLogicalPosition::Nearest);
-            target.scroll_into_view_with_scroll_into_view_options(&options);
+            bring_into_view(&target);
         }
     });
 }

@@ -13,6 +13,7 @@ use leptos::html::Div;
 use leptos::prelude::*;
 
 use super::{RunTimelines, scroll};
+use crate::browser::focus;
 use crate::i18n::use_run_text;
 use crate::store::{Lab, shared_memo, use_lab};
 
@@ -92,9 +93,7 @@ impl StepsState {
     pub fn close(self) {
         self.explained.set(None);
         if let Some(scroller) = self.scroller.get_untracked() {
-            let options = web_sys::FocusOptions::new();
-            options.set_prevent_scroll(true);
-            let _ = scroller.focus_with_options(&options);
+            focus::in_place(&scroller);
         }
     }
 }

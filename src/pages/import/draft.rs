@@ -43,7 +43,7 @@ pub struct Draft {
 }
 
 /// A copy of the whole input.
-#[derive(Clone, Serialize, Deserialize)]
+#[derive(Clone, Default, Serialize, Deserialize)]
 pub struct Backup {
     content: String,
     attachments: Vec<Source>,
@@ -224,9 +224,7 @@ impl Draft {
             .set(has_edits.then(|| say!(self.text, ImportEditsEnded)));
         self.load(Backup {
             content: content.to_owned(),
-            attachments: Vec::new(),
-            edits: Vec::new(),
-            paste_name: None,
+            ..Backup::default()
         });
         self.is_user_input.set_value(false);
     }
@@ -254,19 +252,13 @@ impl Draft {
     }
 
     fn load(self, backup: Backup) {
-        let Backup {
-            content,
-            attachments,
-            edits,
-            paste_name,
-        } = backup;
-        self.scroll_requested.set_value(!content.is_empty());
+        self.scroll_requested.set_value(!backup.content.is_empty());
         self.is_user_input.set_value(true);
         self.error.set(None);
-        self.content.set(content);
-        self.attachments.set(attachments);
-        self.edits.set(edits);
-        self.paste_name.set_value(paste_name);
+        self.content.set(backup.content);
+        self.attachments.set(backup.attachments);
+        self.edits.set(backup.edits);
+        self.paste_name.set_value(backup.paste_name);
     }
 
     /// Whether the attachments plus `bytes` stay within [`MAX_BYTES`].
