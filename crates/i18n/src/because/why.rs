@@ -239,31 +239,32 @@ impl Narrator<'_> {
         let cause = &event.cause;
         Some(match rule {
             Rule::LeaderAppend => say!(text, WhyLeaderAppend),
-            Rule::MinIsrGate => self.explain_min_isr_gate(cause),
+            Rule::MinIsrGate => {
+                let isr = cause.count(Quantity::IsrSize)?;
+                let min = cause.count(Quantity::MinIsr)?;
+                say!(text, WhyMinIsrGate, isr, min)
+            }
             Rule::NotLeader => say!(text, WhyNotLeader),
             Rule::Duplicate => say!(text, WhyDuplicate),
-            Rule::SequenceCheck => say!(text, WhySequencePlain),
+            Rule::SequenceCheck => say!(text, WhySequence),
             Rule::ProducerEpochCheck => say!(text, WhyProducerEpoch),
             Rule::HwFreeze => say!(text, WhyHwFreeze),
             Rule::DelayedProduceCheck => {
-                let hw =
-                    recorded_value(cause, |q| matches!(q, Quantity::Hw(_))).and_then(offset_of);
-                match (hw, cause.offset(Quantity::RequiredOffset)) {
-                    (Some(hw), Some(required)) => say!(text, WhyHwReached, hw, required),
-                    _ => say!(text, WhyDelayedProduce),
-                }
+                let hw = recorded_offset(cause, |q| matches!(q, Quantity::Hw(_)))?;
+                let required = cause.offset(Quantity::RequiredOffset)?;
+                say!(text, WhyHwReached, hw, required)
             }
-            Rule::DelayedProduceExpired => match cause.offset(Quantity::RequiredOffset) {
-                Some(required) => say!(text, WhyProduceExpired, required),
-                None => say!(text, WhyProduceExpiredPlain),
-            },
+            Rule::DelayedProduceExpired => {
+                let required = cause.offset(Quantity::RequiredOffset)?;
+                say!(text, WhyProduceExpired, required)
+            }
             Rule::DelayedProduceNotLeader => say!(text, WhyProduceNotLeader),
             Rule::NotEnoughAfterAppend => say!(text, WhyNotEnoughAfterAppend),
             Rule::FetchRead => say!(text, WhyFetchRead),
             Rule::FetchEpochCheck => {
-                let own = recorded_value(cause, |q| matches!(q, Quantity::BrokerLeaderEpoch(_)))
-                    .and_then(epoch_of);
-                match (recorded_epoch(cause, Quantity::RequestEpoch), own) {
+                let request = recorded_epoch(cause, |q| *q == Quantity::RequestEpoch);
+                let own = recorded_epoch(cause, |q| matches!(q, Quantity::BrokerLeaderEpoch(_)));
+                match (request, own) {
                     (Some(request), Some(own)) => say!(text, WhyFetchEpoch, request, own),
                     _ => say!(text, WhyFetchEpochDiffers),
                 }
@@ -280,10 +281,8 @@ impl Narrator<'_> {
             Rule::PreviousFetch => say!(text, WhyPreviousFetch),
             Rule::IsrShrink => self.explain_isr_shrink(cause),
             Rule::IsrExpand => {
-                let leo = recorded_value(cause, |q| matches!(q, Quantity::FollowerLeo { .. }))
-                    .and_then(offset_of);
-                let hw =
-                    recorded_value(cause, |q| matches!(q, Quantity::Hw(_))).and_then(offset_of);
+                let leo = recorded_offset(cause, |q| matches!(q, Quantity::FollowerLeo { .. }));
+                let hw = recorded_offset(cause, |q| matches!(q, Quantity::Hw(_)));
                 match (leo, hw) {
                     (Some(leo), Some(hw)) => say!(text, WhyIsrExpandAt, leo, hw),
                     _ => say!(text, WhyIsrExpand),
@@ -315,20 +314,6 @@ impl Narrator<'_> {
         match caught_up.as_slice() {
             [Some(at)] => say!(self.text, WhyIsrShrinkSince, at, max),
             several => say!(self.text, WhyIsrShrink, n = several.len().max(1), max),
-        }
-    }
-
-    fn explain_min_isr_gate(&self, cause: &Cause) -> String {
-        let text = self.text;
-        let isr = cause.count(Quantity::IsrSize).or_else(|| {
-            match recorded_value(cause, |q| matches!(q, Quantity::CommittedIsr(_))) {
-                Some(Value::Brokers(isr)) => Some(isr.len() as u64),
-                _ => None,
-            }
-        });
-        match (isr, cause.count(Quantity::MinIsr)) {
-            (Some(isr), Some(min)) => say!(text, WhyMinIsrGate, isr, min),
-            _ => say!(text, WhyMinIsrGatePlain),
         }
     }
 
@@ -506,19 +491,15 @@ fn last_follower_to_fetch(cause: &Cause, isr: &BrokerSet) -> Option<BrokerId> {
     }
 }
 
-fn offset_of(value: &Value) -> Option<Offset> {
-    match value {
+fn recorded_offset(cause: &Cause, matches: fn(&Quantity) -> bool) -> Option<Offset> {
+    match recorded_value(cause, matches)? {
         Value::Offset(offset) => *offset,
         _ => None,
     }
 }
 
-fn recorded_epoch(cause: &Cause, quantity: Quantity) -> Option<LeaderEpoch> {
-    cause.value(quantity).and_then(epoch_of)
-}
-
-fn epoch_of(value: &Value) -> Option<LeaderEpoch> {
-    match value {
+fn recorded_epoch(cause: &Cause, matches: fn(&Quantity) -> bool) -> Option<LeaderEpoch> {
+    match recorded_value(cause, matches)? {
         Value::LeaderEpoch(epoch) => *epoch,
         _ => None,
     }
