@@ -302,8 +302,8 @@ impl Embed {
         Some((name, self.lesson_step()?.number.to_string()))
     }
 
-    /// The snippet's `<highwater-lab>` attributes. A lesson gets only `lesson`, `theme`, and `step`
-    /// or `question`.
+    /// The snippet's `<highwater-lab>` attributes. A lesson gets only `lesson`, `theme`, `height`,
+    /// and `step` or `question`.
     fn attributes(&self) -> Vec<(&'static str, String)> {
         let mut attributes = self.form.attributes(self.form.snippet_theme());
         if let Some(step) = self.lesson_step() {
@@ -311,6 +311,7 @@ impl Embed {
             attributes.insert(0, ("lesson", step.slug.clone()));
             attributes.extend(self.lesson_scope_attribute());
         }
+        attributes.extend(self.height_attribute().map(|height| ("height", height)));
         attributes
     }
 }

@@ -107,7 +107,6 @@ impl Embed {
 
     fn element_attributes(&self) -> String {
         let mut attributes = self.attributes();
-        attributes.extend(self.height_attribute().map(|height| ("height", height)));
         attributes.extend(self.lab_attribute());
         // A page uses one `embed.js`. If that is the author's own, it must be told where lessons
         // and recordings are.
@@ -140,9 +139,7 @@ impl Embed {
 
     /// The heights in px that the page reserves for the widget, in a wide and in a narrow column.
     fn reserved_heights(&self) -> [u32; 2] {
-        let mut attributes = self.attributes();
-        attributes.extend(self.height_attribute().map(|height| ("height", height)));
-        widget::read(&self.widget_query(attributes)).collapsed_heights()
+        widget::read(&self.widget_query(self.attributes())).collapsed_heights()
     }
 
     /// Returns [`Embed::reserved_heights`] as one CSS length. An inline style cannot hold a

@@ -65,9 +65,5 @@ pub fn recording_href(id: &str) -> String {
         language: Some(use_text().locale().folder().to_owned()),
         ..View::default()
     });
-    format!(
-        "{}?{}",
-        Route::Evidence.root(),
-        query.trim_start_matches('?')
-    )
+    format!("{}{query}", Route::Evidence.root())
 }
