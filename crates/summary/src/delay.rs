@@ -90,8 +90,7 @@ pub fn read_waits<'a>(facts: Facts<'a>) -> Vec<RecordWait<'a>> {
 
 /// When the consumer fell back to the leader for `record`, before its follower could serve it.
 fn read_from_leader_at(facts: Facts<'_>, record: u64, wait: &Wait) -> Option<Millis> {
-    // Records are numbered from 1, without gaps.
-    let append = facts.verdict.records[record as usize - 1].appended.last()?;
+    let append = facts.record(record).appended.last()?;
     wait.holds
         .iter()
         .filter(|hold| matches!(hold.by, Blocker::FollowerHw(_)))
@@ -199,7 +198,7 @@ impl RecordWait<'_> {
     /// own. The model does that only for a `traffic` step.
     pub fn is_due_to_no_batching(&self, facts: Facts<'_>) -> bool {
         let write = facts.impact.record(self.record);
-        if write.is_some_and(|write| facts.calls()[write.send.0 as usize].is_traffic()) {
+        if write.is_some_and(|write| facts.call(write.send).is_traffic()) {
             return false;
         }
 

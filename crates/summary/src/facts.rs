@@ -59,6 +59,15 @@ impl<'a> Facts<'a> {
         &self.final_cluster().producer.calls
     }
 
+    pub fn call(self, send: SendId) -> &'a Call {
+        &self.calls()[send.0 as usize]
+    }
+
+    pub fn record(self, number: u64) -> &'a RecordVerdict {
+        // Records are numbered from 1, without gaps.
+        &self.verdict.records[number as usize - 1]
+    }
+
     pub fn event(self, id: EventId) -> &'a Event {
         &self.run.events[id.0 as usize]
     }

@@ -53,8 +53,7 @@ pub(crate) fn waits_from_send(facts: Facts<'_>, losses: &Losses) -> Vec<ReadWait
 
         let lost = losses.event_of(record).map(|event| facts.event(event).at);
         let end = end.min(lost.unwrap_or(FOREVER));
-        // Records are numbered from 1, without gaps.
-        let start = facts.verdict.records[record as usize - 1].sent.at;
+        let start = facts.record(record).sent.at;
         let end = Some(end.max(start)).filter(|end| *end != FOREVER);
         ReadWait {
             period: Period { start, end },
@@ -82,7 +81,7 @@ pub(crate) fn longest(facts: Facts<'_>, losses: &Losses) -> Option<Period> {
 pub(crate) fn abandoned_at(facts: Facts<'_>, write: &Write) -> Millis {
     let end_of = |wait: &Wait| wait.end.unwrap_or(FOREVER);
     // An `acks=0` send has no wait, and is finished when its request leaves.
-    let record = &facts.verdict.records[write.records.start as usize - 1];
+    let record = facts.record(write.records.start);
     let request_left = || {
         let mut later = facts.run.events[record.sent.event.0 as usize..].iter();
         let result = later.find(|event| matches!(event.kind, EventKind::ProduceAnswered { send, retry: false, .. } if send == write.send));

@@ -80,7 +80,7 @@ fn unreadable_periods(facts: Facts<'_>) -> Vec<WaitPeriod> {
     // Leaving out the brief waits of traffic keeps thousands of sends cheap.
     let waits = facts.impact.writes.iter().filter_map(|write| {
         let wait = write.hidden.as_ref()?;
-        let is_traffic = facts.calls()[write.send.0 as usize].is_traffic();
+        let is_traffic = facts.call(write.send).is_traffic();
         (!is_traffic || Period::from(wait).length() >= SHORTEST_STALL).then_some(wait)
     });
     let initial = facts.impact.initial.iter().map(|it| &it.hidden);
@@ -125,8 +125,7 @@ fn write_periods(facts: Facts<'_>, outages: Vec<WaitPeriod>) -> Vec<WaitPeriod> 
 /// When a write began to wait. Nobody waits for an `acks=0` request that got lost, so one that the
 /// script sends again counts from then.
 fn sent_at(facts: Facts<'_>, write: &Write) -> Millis {
-    // Records are numbered from 1, without gaps.
-    let record = &facts.verdict.records[write.records.start as usize - 1];
+    let record = facts.record(write.records.start);
     let append = record
         .appended
         .first()
@@ -134,11 +133,8 @@ fn sent_at(facts: Facts<'_>, write: &Write) -> Millis {
     match append.map(|event| &event.kind) {
         Some(&EventKind::Appended {
             send: Some(send), ..
-        }) if write.ack.is_none()
-            && send != write.send
-            && !facts.calls()[send.0 as usize].is_traffic() =>
-        {
-            facts.calls()[send.0 as usize].called_at
+        }) if write.ack.is_none() && send != write.send && !facts.call(send).is_traffic() => {
+            facts.call(send).called_at
         }
         _ => record.sent.at,
     }
@@ -171,8 +167,7 @@ fn unconfirmed_intervals(
 /// What held the `ack` of `write` up during `period`.
 fn ack_intervals(facts: Facts<'_>, write: &Write, ack: &Wait, period: Period) -> Vec<Interval> {
     let intervals = holds_within(ack, period);
-    let (Some(hidden), Acks::All) = (&write.hidden, facts.calls()[write.send.0 as usize].acks)
-    else {
+    let (Some(hidden), Acks::All) = (&write.hidden, facts.call(write.send).acks) else {
         return intervals;
     };
 

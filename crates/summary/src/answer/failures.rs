@@ -61,7 +61,7 @@ impl Failure<'_> {
         // A reader would take `retries=0` for the reason of a rejection.
         let is_single_rejection = self.kind == Some(SendFailure::Rejected) && settings.retries == 0;
 
-        let call = &facts.calls()[self.write.send.0 as usize];
+        let call = facts.call(self.write.send);
         (call.retries_left == 0 && !is_fatal && !is_single_rejection)
             .then_some(SendLimit::Retries(settings.retries))
     }
@@ -324,7 +324,7 @@ pub(super) fn expired_request_timeout(facts: Facts<'_>, event: &Event) -> Option
 
     // A `produce` step can have a timeout of its own.
     let timeout = Timeout::request_timeout(facts.settings());
-    (facts.calls()[send.0 as usize].timeout == timeout.value).then_some(timeout)
+    (facts.call(*send).timeout == timeout.value).then_some(timeout)
 }
 
 /// The last rejection by min ISR of each send that had one.

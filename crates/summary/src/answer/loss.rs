@@ -138,8 +138,7 @@ pub fn explain_each_loss(facts: Facts<'_>, all: &losses::Losses) -> Vec<LossCaus
             let events = records.iter().filter_map(|record| all.event_of(*record));
             let part = LossGroup {
                 cause: group.cause,
-                // Records are numbered from 1, without gaps.
-                first: &facts.verdict.records[records[0] as usize - 1],
+                first: facts.record(records[0]),
                 records: records.to_vec(),
             };
             explained.push(LossCauses {
@@ -212,17 +211,15 @@ impl<'a> Losses<'a> {
 
     fn group_by_cause(&self, lost: &[u64]) -> Vec<LossGroup<'a>> {
         let mut groups: Vec<LossGroup<'a>> = Vec::new();
-        for record in &self.facts.verdict.records {
-            if lost.binary_search(&record.record).is_err() {
-                continue;
-            }
+        for &number in lost {
+            let record = self.facts.record(number);
             let cause = self.cause_of(record);
             match groups.iter_mut().find(|group| group.cause == cause) {
-                Some(group) => group.records.push(record.record),
+                Some(group) => group.records.push(number),
                 None => groups.push(LossGroup {
                     cause,
                     first: record,
-                    records: vec![record.record],
+                    records: vec![number],
                 }),
             }
         }
@@ -328,10 +325,9 @@ impl<'a> Losses<'a> {
                 hold: self.obstacle(group, successor),
             },
             LossCause::Uncommitted(next) => LossFinding::Uncommitted {
-                is_unconfirmed: records.iter().all(|record| {
-                    self.facts
-                        .is_unconfirmed(&self.facts.verdict.records[*record as usize - 1])
-                }),
+                is_unconfirmed: records
+                    .iter()
+                    .all(|record| self.facts.is_unconfirmed(self.facts.record(*record))),
                 records,
                 successor: Some((next.leader, next.succession(self.facts)))
                     .filter(|(_, how)| *how != Succession::Failover),

@@ -69,7 +69,7 @@ impl Misdirection {
                     send,
                     error,
                 } if error.is_not_leader() && leader_at(event) != Some(broker) => {
-                    let used_cache = has_cache && facts.calls()[send.0 as usize].to.is_none();
+                    let used_cache = has_cache && facts.call(send).to.is_none();
                     let mut changes = facts.index.partition_changes().iter();
                     let replacement =
                         changes.rfind(|it| it.event < event.id && it.before.leader == Some(broker));

@@ -168,7 +168,7 @@ fn conclude_wrong_leader(facts: Facts<'_>, period: &WaitPeriod, broker: BrokerId
     let uses_setting = |last: &&Event| {
         let mut failed = timeouts.filter(|it| it.at == last.at).filter_map(send_of);
         send_of(last).is_some_and(|send| !has_expired(facts, send))
-            && failed.all(|send| facts.calls()[send.0 as usize].timeout == setting)
+            && failed.all(|send| facts.call(send).timeout == setting)
     };
     let timeout = timeout_event
         .filter(uses_setting)

@@ -187,7 +187,7 @@ pub(super) fn intervals(facts: Facts<'_>, writes: &[&Write], acks: &[Millis]) ->
     // A send that its own timeout lets wait longer than others fails for other reasons.
     let delivery = patience.delivery.map_or(FOREVER, |it| it.value);
     let failed = writes.iter().filter(|write| {
-        let limit = facts.calls()[write.send.0 as usize].timeout.min(delivery);
+        let limit = facts.call(write.send).timeout.min(delivery);
         facts.failures.contains_key(&write.send) && limit <= patience.response.value
     });
     for wait in failed.flat_map(|write| &write.ack).map(Period::from) {

@@ -61,10 +61,7 @@ fn send_period(facts: Facts<'_>, write: &Write) -> Period {
     if let Some(wait) = &write.ack {
         return wait.into();
     }
-    // Records are numbered from 1, without gaps.
-    let start = facts.verdict.records[write.records.start as usize - 1]
-        .sent
-        .at;
+    let start = facts.record(write.records.start).sent.at;
     let end = Some(start.plus(Millis(1)));
     Period { start, end }
 }

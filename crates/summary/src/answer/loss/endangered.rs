@@ -72,8 +72,7 @@ fn missing_on_candidates(
 
     for &record in written {
         let holders = holders(record);
-        // Records are numbered from 1, without gaps.
-        let is_deleted = facts.verdict.records[record as usize - 1].deleted.is_some();
+        let is_deleted = facts.record(record).deleted.is_some();
         if !is_deleted && !holders.is_empty() && !electable.minus(&holders).is_empty() {
             keepers = keepers.iter().filter(|id| holders.contains(*id)).collect();
             records.push(record);
