@@ -215,10 +215,7 @@ impl RecordWait<'_> {
         };
 
         let mut acks: Vec<Millis> = facts
-            .verdict
-            .records
-            .iter()
-            .filter_map(|record| Some(record.acknowledged?.at))
+            .ack_times()
             .filter(|at| self.period.contains(*at))
             .collect();
         acks.sort();

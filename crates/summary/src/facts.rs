@@ -115,14 +115,13 @@ impl<'a> Facts<'a> {
 
     /// The numbers of the matching records, if there are any.
     pub fn records(self, matches: &dyn Fn(&RecordVerdict) -> bool) -> Option<Vec<u64>> {
-        let numbers: Vec<u64> = self
-            .verdict
-            .records
-            .iter()
-            .filter(|record| matches(record))
-            .map(|record| record.record)
-            .collect();
-        (!numbers.is_empty()).then_some(numbers)
+        matching_records(self.verdict, matches)
+    }
+
+    /// When each acknowledged record got its ack, in the order of the records.
+    pub fn ack_times(self) -> impl Iterator<Item = Millis> {
+        let records = self.verdict.records.iter();
+        records.filter_map(|record| Some(record.acknowledged?.at))
     }
 
     /// The numbers of the records that the consumer received, in ascending order.
@@ -191,6 +190,16 @@ impl<'a> Facts<'a> {
             .record(record.record)
             .is_some_and(|write| write.delivery == Delivery::Unconfirmed)
     }
+}
+
+/// Like [`Facts::records`], for any verdict.
+pub fn matching_records(
+    verdict: &Verdict,
+    matches: &dyn Fn(&RecordVerdict) -> bool,
+) -> Option<Vec<u64>> {
+    let matching = verdict.records.iter().filter(|record| matches(record));
+    let numbers: Vec<u64> = matching.map(|record| record.record).collect();
+    (!numbers.is_empty()).then_some(numbers)
 }
 
 /// Whether a record is absent from the final log for a reason other than retention.

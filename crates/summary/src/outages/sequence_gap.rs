@@ -62,11 +62,6 @@ pub fn find_outage(facts: Facts<'_>) -> Option<ServiceOutage> {
         return None;
     }
 
-    let acks = facts
-        .verdict
-        .records
-        .iter()
-        .filter_map(|record| Some(record.acknowledged?.at));
-    let start = acks.fold(first.called_at, Ord::max);
+    let start = facts.ack_times().fold(first.called_at, Ord::max);
     Some(ServiceOutage::endless_from(start, WaitReason::SequenceGap))
 }

@@ -12,7 +12,7 @@ use super::slowdown::{Slowdown, Traffic, slowdowns};
 use super::traffic_cost;
 use crate::answer::{Answer, Copies, Data, ReadsAtEnd};
 use crate::cause::WaitReason;
-use crate::facts::is_missing;
+use crate::facts::{is_missing, matching_records};
 use crate::trial::{AnalyzedRun, config_steps};
 use crate::{Fault, FaultKind, Records, Service, Severity};
 
@@ -317,16 +317,9 @@ pub(super) fn risks(scripts: [&Script; 2]) -> Vec<ChangeCost> {
 /// The records that are duplicated, reordered or skipped only after the change.
 fn new_record_problems([before, after]: [&Verdict; 2]) -> impl Iterator<Item = ChangeCost> {
     let newly = |has_problem: fn(&RecordVerdict) -> bool| {
-        let is_new = |new: &&RecordVerdict| {
+        matching_records(after, &|new| {
             has_problem(new) && !find_record(before, new.record).is_some_and(has_problem)
-        };
-        let records: Records = after
-            .records
-            .iter()
-            .filter(is_new)
-            .map(|new| new.record)
-            .collect();
-        (!records.is_empty()).then_some(records)
+        })
     };
     let costs = [
         newly(|record| record.duplicated).map(ChangeCost::Duplicated),

@@ -7,7 +7,7 @@ use highwater_core::sim::verdict::Unavailable;
 use highwater_core::sim::{RecordVerdict, Run, Verdict};
 
 use crate::answer::{Answer, Availability, Data};
-use crate::facts::is_missing;
+use crate::facts::{is_missing, matching_records};
 use crate::trial::AnalyzedRun;
 use crate::{Records, RunIndex, SendFailure};
 
@@ -47,14 +47,15 @@ impl Problem {
     /// The worst damage that remains when a run ends, if any. A run that hit the simulation limit
     /// has neither a `Stall` nor `FailedSends`.
     pub fn of(answer: &Answer, verdict: &Verdict) -> Option<Problem> {
-        let skipped = skipped_and_retained(verdict);
         match &answer.data {
             Data::Lost { records, .. } => Some(Problem::Loss(records.clone())),
             Data::MarkerLost { .. } => Some(Problem::LostMarker),
             Data::LogsDiffer(_) => Some(Problem::DifferentLogs),
             Data::Duplicated(records, _) => Some(Problem::Duplicate(records.clone())),
             Data::Reordered(records) => Some(Problem::Reorder(records.clone())),
-            Data::Skipped(_) if !skipped.is_empty() => Some(Problem::Skip(skipped)),
+            Data::Skipped(_) if let Some(records) = skipped_and_retained(verdict) => {
+                Some(Problem::Skip(records))
+            }
             _ if answer.hit_limit => None,
             _ => {
                 let writes = answer.writes.needs_repair();
@@ -113,7 +114,7 @@ impl Problem {
         match self {
             Problem::Duplicate(_) => verdict.records.iter().any(|record| record.duplicated),
             Problem::Reorder(_) => verdict.records.iter().any(|record| record.reordered),
-            Problem::Skip(_) => !skipped_and_retained(verdict).is_empty(),
+            Problem::Skip(_) => skipped_and_retained(verdict).is_some(),
             Problem::FailedSends => {
                 is_misdelivered(verdict) || !SendFailure::of_sends(&run.events).is_empty()
             }
@@ -181,7 +182,7 @@ impl Problem {
                 let is_pending = wait.is_some_and(|wait| wait.end.is_none());
                 other.failed == 0 && !is_pending && !is_misdelivered(verdict)
             }
-            (Problem::Skip(_), _) => skipped_and_retained(verdict).is_empty(),
+            (Problem::Skip(_), _) => skipped_and_retained(verdict).is_none(),
             _ => true,
         }
     }
@@ -245,14 +246,10 @@ fn misleads_producer(run: AnalyzedRun<'_>) -> bool {
 
 /// The skipped records that a setting could have saved. No setting of a client or of replication
 /// stops retention.
-fn skipped_and_retained(verdict: &Verdict) -> Records {
-    let is_wanted = |record: &&RecordVerdict| record.skipped && record.deleted.is_none();
-    verdict
-        .records
-        .iter()
-        .filter(is_wanted)
-        .map(|record| record.record)
-        .collect()
+fn skipped_and_retained(verdict: &Verdict) -> Option<Records> {
+    matching_records(verdict, &|record| {
+        record.skipped && record.deleted.is_none()
+    })
 }
 
 /// Whether a record in the log is still unreadable when the run ends.
