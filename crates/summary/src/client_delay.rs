@@ -267,10 +267,7 @@ impl ClientDelays {
 
         let so_far = |it: &Candidate| ClientDelay {
             kind: it.kind,
-            period: Period {
-                start: it.period.start,
-                end: Some(it.period.end_or_forever().min(now)),
-            },
+            period: Period::new(it.period.start, it.period.end_or_forever().min(now)),
         };
         ClientDelay::worst(shown.skip(first_of_incident).map(so_far))
     }

@@ -75,10 +75,7 @@ pub fn read_waits<'a>(facts: Facts<'a>) -> Vec<RecordWait<'a>> {
         Some(RecordWait {
             record,
             service: Service::Reads,
-            period: Period {
-                start: wait.start,
-                end,
-            },
+            period: Period::new(wait.start, end),
             wait,
         })
     };
@@ -156,11 +153,7 @@ impl RecordWait<'_> {
     fn connection_queue_waits(&self, facts: Facts<'_>) -> Option<Vec<WaitPeriod>> {
         let total = self.period.duration()?;
         let own = facts.impact.record(self.record)?.send;
-        let whole = Interval {
-            start: self.period.start,
-            end: self.period.end,
-            by: (),
-        };
+        let whole = self.period.with(());
         let mut events = facts.events_during(&whole).iter();
         let (leader, mut since) = events.find_map(|event| match event.kind {
             EventKind::ProduceQueued { broker, send } if send == own => Some((broker, event.at)),

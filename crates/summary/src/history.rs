@@ -8,7 +8,7 @@ use crate::answer::{Copies, explain_each_loss, explain_outage};
 use crate::facts::{Facts, LONG_WAIT};
 use crate::finding::Finding;
 use crate::index::{ClusterStatus, ReplicaRole};
-use crate::interval::Period;
+use crate::interval::{Interval, Period};
 use crate::losses::{LossCauses, Losses};
 use crate::outages::Service;
 use crate::send_failure::SendFailure;
@@ -25,7 +25,7 @@ pub struct History {
     /// The number of records in each failed send, and whether its result is unknown.
     failed: Vec<(Millis, u64, bool)>,
     /// The periods in which a replaced leader took writes that are lost.
-    stale_writes: Vec<(Period, BrokerId)>,
+    stale_writes: Vec<Interval<BrokerId>>,
     writes: ServiceHistory,
     reads: ServiceHistory,
 }
@@ -94,10 +94,13 @@ impl History {
         if let Some(time) = longest_open(&history.outages, now) {
             return ServiceState::Stopped(time);
         }
-        let stale = self.stale_writes.iter().find(|it| it.0.contains(now));
+        let stale = self
+            .stale_writes
+            .iter()
+            .find(|it| it.period().contains(now));
         match (stale, self.longest_wait(service, now)) {
-            (Some(&(_, broker)), _) if service == Service::Writes => {
-                ServiceState::AtReplacedLeader(broker)
+            (Some(stale), _) if service == Service::Writes => {
+                ServiceState::AtReplacedLeader(stale.by)
             }
             (_, Some(time)) => ServiceState::Delayed(time),
             (_, None) => ServiceState::Running,
@@ -198,11 +201,11 @@ fn longest_open(periods: &[Period], now: Millis) -> Option<Millis> {
 
 /// Each period lasts from the loss of a record that a replaced leader appended until the next
 /// record's append, or until that broker stops acting as leader.
-fn stale_writes(facts: Facts<'_>, losses: &Losses) -> Vec<(Period, BrokerId)> {
+fn stale_writes(facts: Facts<'_>, losses: &Losses) -> Vec<Interval<BrokerId>> {
     let is_stale = |status: &ClusterStatus, broker| {
         status.role_of(broker) == ReplicaRole::StaleLeader && status.partition.leader.is_some()
     };
-    let mut periods: Vec<(Period, BrokerId)> = Vec::new();
+    let mut periods: Vec<Interval<BrokerId>> = Vec::new();
     for record in &facts.verdict.records {
         let Some(append) = record.appended.last() else {
             continue;
@@ -214,23 +217,15 @@ fn stale_writes(facts: Facts<'_>, losses: &Losses) -> Vec<(Period, BrokerId)> {
             .filter(|_| is_stale(status, broker));
         let open = periods
             .last_mut()
-            .filter(|it| it.0.contains(append.since.at));
+            .filter(|it| it.period().contains(append.since.at));
 
         match (loss, open) {
-            (None, Some((period, _))) => period.end = Some(append.since.at),
+            (None, Some(period)) => period.end = Some(append.since.at),
             (Some(loss), None) => {
                 let start = facts.event(loss).at;
                 let terms = facts.index.spans(|it| is_stale(it, broker).then_some(()));
                 let term = terms.iter().rfind(|term| term.start <= append.since.at);
-                periods.extend(term.map(|term| {
-                    (
-                        Period {
-                            start,
-                            end: term.end,
-                        },
-                        broker,
-                    )
-                }));
+                periods.extend(term.map(|term| Period::new(start, term.end).with(broker)));
             }
             _ => {}
         }

@@ -199,11 +199,7 @@ impl RunIndex {
                 }
                 open.end = Some(*at);
             }
-            spans.extend(value.map(|value| Interval {
-                start: *at,
-                end: None,
-                by: value,
-            }));
+            spans.extend(value.map(|value| Period::new(*at, None).with(value)));
         }
         spans
     }

@@ -21,6 +21,17 @@ impl Period {
         end: None,
     };
 
+    pub(crate) fn new(start: Millis, end: impl Into<Option<Millis>>) -> Period {
+        let end = end.into();
+        Period { start, end }
+    }
+
+    /// This period with a value, such as a reason for waiting.
+    pub(crate) fn with<T>(self, by: T) -> Interval<T> {
+        let Period { start, end } = self;
+        Interval { start, end, by }
+    }
+
     /// The duration, or `None` if the period outlasts the run.
     pub fn duration(self) -> Option<Millis> {
         self.end.map(|end| end.since(self.start))
@@ -61,10 +72,7 @@ impl Period {
 
 impl From<&Wait> for Period {
     fn from(wait: &Wait) -> Period {
-        Period {
-            start: wait.start,
-            end: wait.end,
-        }
+        Period::new(wait.start, wait.end)
     }
 }
 
@@ -86,20 +94,13 @@ pub struct Interval<T = Blocker> {
 
 impl From<&Hold> for Interval {
     fn from(hold: &Hold) -> Interval {
-        Interval {
-            start: hold.start,
-            end: hold.end,
-            by: hold.by.clone(),
-        }
+        Period::new(hold.start, hold.end).with(hold.by.clone())
     }
 }
 
 impl<T: Clone> Interval<T> {
     pub fn period(&self) -> Period {
-        Period {
-            start: self.start,
-            end: self.end,
-        }
+        Period::new(self.start, self.end)
     }
 
     pub fn end_or_forever(&self) -> Millis {
@@ -131,8 +132,7 @@ impl<T: Clone> Interval<T> {
 
     /// The same period with another reason.
     pub(crate) fn with<U>(&self, by: U) -> Interval<U> {
-        let Interval { start, end, .. } = *self;
-        Interval { start, end, by }
+        self.period().with(by)
     }
 
     /// The portion of this interval between `from` and `to`. `None` if that is empty.
@@ -255,10 +255,7 @@ impl Gap {
     }
 
     pub fn period(&self) -> Period {
-        Period {
-            start: self.0[0].start,
-            end: self.0[self.0.len() - 1].end,
-        }
+        Period::new(self.0[0].start, self.0[self.0.len() - 1].end)
     }
 }
 

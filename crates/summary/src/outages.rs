@@ -199,13 +199,10 @@ impl ServiceOutage {
     /// An outage without an end that the state of the log causes, although the partition is
     /// available.
     fn endless_from(start: Millis, reason: WaitReason) -> ServiceOutage {
-        let periods = vec![WaitPeriod {
-            start,
-            end: None,
-            by: reason.clone(),
-        }];
+        let period = Period::new(start, None);
+        let periods = vec![period.with(reason.clone())];
         ServiceOutage {
-            period: Period { start, end: None },
+            period,
             endless: true,
             is_idle: false,
             blocker: None,

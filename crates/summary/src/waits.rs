@@ -101,10 +101,7 @@ fn write_periods(facts: Facts<'_>, outages: Vec<WaitPeriod>) -> Vec<WaitPeriod> 
     for write in &facts.impact.writes {
         if write.ack.is_none()
             && let Some(hidden) = &write.hidden
-            && let Some(turn) = oldest.turn_of(Period {
-                start: sent_at(facts, write),
-                end: Some(hidden.start),
-            })
+            && let Some(turn) = oldest.turn_of(Period::new(sent_at(facts, write), hidden.start))
         {
             oldest
                 .intervals
@@ -146,11 +143,7 @@ fn unconfirmed_intervals(
     write: &Write,
     period: Period,
 ) -> impl Iterator<Item = Interval> {
-    let queued = Interval {
-        start: period.start,
-        end: period.end,
-        by: Blocker::ProducerQueue,
-    };
+    let queued = period.with(Blocker::ProducerQueue);
     let mut events = facts.events_during(&queued).iter();
     let request = events.find(
         |event| matches!(event.kind, EventKind::ProduceSent { send, .. } if send == write.send),
@@ -265,11 +258,7 @@ fn silent_replica_periods(facts: Facts<'_>, replica: BrokerId) -> Vec<WaitPeriod
 /// What kept `write` from the consumer during `period`. The blocker is `NotInLog` before the
 /// append, and `Network` once the records are readable.
 fn read_intervals(write: &Write, period: Period) -> Vec<Interval> {
-    let whole = Interval {
-        start: period.start,
-        end: period.end,
-        by: Blocker::NotInLog,
-    };
+    let whole = period.with(Blocker::NotInLog);
     let Some(hidden) = &write.hidden else {
         return vec![whole];
     };

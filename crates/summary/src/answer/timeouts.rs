@@ -62,11 +62,7 @@ fn awaits_only_repair(facts: Facts<'_>, outage: &ServiceOutage, at: Millis) -> b
             && it.by.unmet_min_isr().is_some_and(is_short)
     });
 
-    let rest = Period {
-        start: at,
-        end: None,
-    };
-    let mut other_waits = within(&outage.periods, rest);
+    let mut other_waits = within(&outage.periods, Period::new(at, None));
     other_waits.retain(|it| it.by.unmet_min_isr().is_none());
     lacks_replicas && total_length(&other_waits) < LONG_WAIT
 }

@@ -53,8 +53,7 @@ pub fn faults_that_began<'a>(
     outage: &ServiceOutage,
 ) -> Vec<&'a Interval<Fault>> {
     let start = outage.period.start;
-    let end = Some(start.plus(LONG_WAIT));
-    let opening = within(&outage.periods, Period { start, end });
+    let opening = within(&outage.periods, Period::new(start, start.plus(LONG_WAIT)));
     let is_behind = |fault: &Interval<Fault>, periods: &[WaitPeriod]| {
         let shortest = if fault.by.is_slowdown() {
             NOTICEABLE

@@ -9,6 +9,7 @@ use highwater_core::scenario::Action;
 
 use super::{Candidacy, Exclusion, WaitCause, WaitReason};
 use crate::facts::{Facts, LONG_WAIT, NOTICEABLE};
+use crate::interval::Period;
 use crate::timeout::Timeout;
 use crate::waits::WaitPeriod;
 
@@ -274,12 +275,8 @@ pub fn session_before_election(facts: Facts<'_>, period: &WaitPeriod) -> Option<
         .index
         .partition_changes_in(facts.events_during(period));
     let ends_with_session = changes.iter().any(|change| {
-        let at = facts.event(change.event).at;
-        let moment = WaitPeriod {
-            start: at.since(NOTICEABLE),
-            end: Some(at),
-            ..period.clone()
-        };
+        let at = change.at;
+        let moment = Period::new(at.since(NOTICEABLE), at).with(period.by.clone());
         let mut replicas = change.before.replicas.iter();
         change.election.is_some()
             && period.second_half_contains(at)

@@ -8,7 +8,7 @@ use highwater_core::kafka::message::Node;
 
 use super::{WaitReason, conclude, is_major_part};
 use crate::facts::{Facts, LONG_WAIT, NOTICEABLE};
-use crate::interval::{Interval, merge_preferring_first, within};
+use crate::interval::{Interval, Period, merge_preferring_first, within};
 use crate::outages::{Service, stuck_at_former_leader};
 use crate::waits::WaitPeriod;
 
@@ -82,10 +82,7 @@ fn while_replaced(facts: Facts<'_>, wait: &WaitPeriod) -> Option<WaitPeriod> {
         (Some(leader) != wait.by.broker_awaited_by_client()).then(|| wait.by.clone())
     });
     let last = within(&successors, wait.period()).pop()?;
-    Some(WaitPeriod {
-        start: wait.start,
-        ..last
-    })
+    Some(Period::new(wait.start, last.end).with(last.by))
 }
 
 /// The client's wait for a request that it sent when the leader's `absence` began, if the
@@ -110,11 +107,8 @@ fn request_outlasting(
     if service == Service::Writes && facts.expects_no_acks() {
         let mut periods = stuck_at_former_leader(facts).into_iter();
         let period = periods.find(|it| it.start == term_end && it.length() >= NOTICEABLE)?;
-        let wait = WaitPeriod {
-            start: absence.start,
-            ..period.with(WaitReason::ProducerAtUnresponsiveBroker(broker))
-        };
-        return Some(wait);
+        let reason = WaitReason::ProducerAtUnresponsiveBroker(broker);
+        return Some(Period::new(absence.start, period.end).with(reason));
     }
 
     let timed_out = false;
@@ -131,12 +125,7 @@ fn request_outlasting(
     let outlasts = request.by == broker
         && request.start.since(absence.start) <= LONG_WAIT
         && request.end?.since(term_end) >= NOTICEABLE;
-    let wait = WaitPeriod {
-        start: absence.start,
-        end: request.end,
-        by,
-    };
-    outlasts.then_some(wait)
+    outlasts.then_some(Period::new(absence.start, request.end).with(by))
 }
 
 /// The request that brings the producer's next result after time `at`, if it had been sent by then.
@@ -148,11 +137,7 @@ fn pending_produce(facts: Facts<'_>, at: Millis) -> Option<Interval<BrokerId>> {
     })?;
     earlier.iter().rev().find_map(|event| match event.kind {
         EventKind::ProduceSent { send, attempt, to } if (send, attempt) == answered => {
-            Some(Interval {
-                start: event.at,
-                end: Some(end),
-                by: to,
-            })
+            Some(Period::new(event.at, end).with(to))
         }
         _ => None,
     })
@@ -173,11 +158,8 @@ fn pending_fetch(facts: Facts<'_>, at: Millis) -> Option<Interval<BrokerId>> {
     let mut later = facts.run.events[request.sent_event.0 as usize..].iter();
     let client = Node::Consumer;
     let closed = later.find(|it| it.kind == EventKind::ClientDisconnected { client, broker });
-    Some(Interval {
-        start: request.sent_at,
-        end: response.into_iter().chain(closed.map(|it| it.at)).min(),
-        by: broker,
-    })
+    let end = response.into_iter().chain(closed.map(|it| it.at)).min();
+    Some(Period::new(request.sent_at, end).with(broker))
 }
 
 #[cfg(test)]

@@ -25,11 +25,7 @@ pub fn extend_shortages(facts: Facts<'_>, periods: &[WaitPeriod]) -> Vec<WaitPer
             .end_or_forever()
             .min(periods.last()?.end_or_forever());
 
-        let before = Period {
-            start,
-            end: Some(period.start),
-        };
-        let mut for_followers = within(periods, before);
+        let mut for_followers = within(periods, Period::new(start, period.start));
         for_followers.retain(|it| matches!(it.by, WaitReason::Followers { .. }));
         let below_min_isr = end.since(period.start);
 

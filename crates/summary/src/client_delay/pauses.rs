@@ -28,10 +28,7 @@ pub(crate) fn find(facts: Facts<'_>, outages: &ServiceOutages, losses: &Losses) 
     let parts = joined.iter().flat_map(|it| split_at(it, receipts));
     let pauses = parts.filter_map(|part| {
         let first_missed = within(&missed, part).first()?.start;
-        let pause = Period {
-            start: start_of(facts, outages, part, first_missed),
-            end: part.end,
-        };
+        let pause = Period::new(start_of(facts, outages, part, first_missed), part.end);
         let has_outage = !within(&read_outages, pause).is_empty();
         (pause.length() >= SHORTEST_STALL || has_outage).then_some(pause)
     });
@@ -41,8 +38,7 @@ pub(crate) fn find(facts: Facts<'_>, outages: &ServiceOutages, losses: &Losses) 
 }
 
 fn union(periods: impl Iterator<Item = Period>) -> Vec<Interval<()>> {
-    let interval = |Period { start, end }| Interval { start, end, by: () };
-    remove_overlaps(periods.map(interval).collect())
+    remove_overlaps(periods.map(|period| period.with(())).collect())
 }
 
 /// The waits of the records that were late, or never came.
@@ -88,8 +84,7 @@ fn traffic_periods(facts: Facts<'_>) -> Vec<Interval<()>> {
             if let Some(previous) = periods.last_mut() {
                 previous.end = previous.end.min(Some(start));
             }
-            let end = Some(start.plus(traffic.duration()));
-            periods.push(Period { start, end });
+            periods.push(Period::new(start, start.plus(traffic.duration())));
         }
     }
     union(periods.into_iter())

@@ -101,10 +101,7 @@ impl<'a> Pair<'a> {
         }
 
         let now = self.strict.now;
-        let up_to_now = |start| Period {
-            start,
-            end: Some(now.plus(Millis(1))),
-        };
+        let up_to_now = |start| Period::new(start, now.plus(Millis(1)));
         let (service, period, excess) = match effect {
             Effect::FailedSends { .. } => (Service::Writes, up_to_now(Millis(0)), Millis(0)),
             Effect::Service {

@@ -6,7 +6,7 @@ use highwater_core::kafka::message::Node;
 use highwater_core::scenario::Action;
 
 use super::{ClusterStatus, RunIndex};
-use crate::interval::Interval;
+use crate::interval::{Interval, Period};
 
 /// A fault as the user caused it. A [`BrokerFault`](super::BrokerFault) is the resulting state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -124,10 +124,6 @@ impl RunIndex {
 
         let later = &self.changes[self.changes.partition_point(|it| it.at <= step.at)..];
         let repair = later.iter().find(|it| !fault.persists(&it.status));
-        Some(Interval {
-            start: step.at,
-            end: repair.map(|it| it.at),
-            by: fault,
-        })
+        Some(Period::new(step.at, repair.map(|it| it.at)).with(fault))
     }
 }

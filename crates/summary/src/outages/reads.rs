@@ -12,7 +12,7 @@ use crate::cause::{HangingTransaction, WaitReason, consumer_exception};
 use crate::facts::{Facts, NOTICEABLE, SHORTEST_STALL};
 use crate::index::ClusterStatus;
 use crate::interval::{
-    FOREVER, Gap, Interval, intervals_of_waits, merge_preferring_first, remove_overlaps,
+    FOREVER, Gap, Interval, Period, intervals_of_waits, merge_preferring_first, remove_overlaps,
     subtract_intervals, within,
 };
 
@@ -115,11 +115,7 @@ fn blocked_consumer_intervals(facts: Facts<'_>) -> Vec<Interval> {
     for (index, &(start, broker)) in requests.iter().enumerate() {
         // A request counts until the consumer sends the next one.
         let end = requests.get(index + 1).map(|(next, _)| *next);
-        let request = Interval {
-            start,
-            end,
-            by: Blocker::Unreachable(broker),
-        };
+        let request = Period::new(start, end).with(Blocker::Unreachable(broker));
         if let Some(replica) = unreachable_redirect(facts, &request) {
             waits.push(request.with(Blocker::Unreachable(replica)));
             continue;

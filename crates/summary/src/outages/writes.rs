@@ -62,8 +62,7 @@ fn send_period(facts: Facts<'_>, write: &Write) -> Period {
         return wait.into();
     }
     let start = facts.record(write.records.start).sent.at;
-    let end = Some(start.plus(Millis(1)));
-    Period { start, end }
+    Period::new(start, start.plus(Millis(1)))
 }
 
 /// The periods without an ack that are worth reporting as outages. `stalls` are the
