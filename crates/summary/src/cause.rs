@@ -361,18 +361,14 @@ pub(crate) fn refine(
     let mut periods = Vec::new();
     for interval in remove_overlaps(intervals) {
         let events = facts.events_during(&interval).iter();
-        let mut ends: Vec<Millis> = events
+        let mut changes: Vec<Millis> = events
             .filter_map(|event| next_change(facts, event))
             .collect();
-        ends.push(interval.end_or_forever());
-        ends.sort();
+        changes.sort();
 
-        let mut from = interval.start;
-        for to in ends {
-            if let Some(part) = interval.clipped(from, to) {
-                periods.extend(reason_at(facts, &interval, from).map(|reason| part.with(reason)));
-            }
-            from = to;
+        for part in interval.split_at(&changes) {
+            let reason = reason_at(facts, &interval, part.start);
+            periods.extend(reason.map(|reason| part.with(reason)));
         }
     }
     remove_overlaps(periods)

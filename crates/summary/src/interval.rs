@@ -145,6 +145,21 @@ impl<T: Clone> Interval<T> {
             by: self.by.clone(),
         })
     }
+
+    /// The parts of this interval between the sorted `times`. None is empty.
+    pub(crate) fn split_at(&self, times: &[Millis]) -> Vec<Self> {
+        let later = &times[times.partition_point(|at| *at <= self.start)..];
+        let breaks = later.iter().take_while(|at| **at < self.end_or_forever());
+
+        let mut parts = Vec::new();
+        let mut from = self.start;
+        // `FOREVER` closes the last part.
+        for &to in breaks.chain([&FOREVER]) {
+            parts.extend(self.clipped(from, to));
+            from = to;
+        }
+        parts
+    }
 }
 
 /// Sorts intervals and trims the later of two that overlap: 0..5 and 3..8 become 0..5 and 5..8, or
@@ -220,19 +235,7 @@ impl Gap {
     pub fn from_intervals(intervals: &[Interval], served: &[Millis]) -> Vec<Gap> {
         let mut gaps: Vec<Gap> = Vec::new();
         for interval in intervals {
-            // Split the interval wherever the client was served. `FOREVER` closes the last part.
-            let later = &served[served.partition_point(|at| *at <= interval.start)..];
-            let breaks = later
-                .iter()
-                .take_while(|at| **at < interval.end_or_forever());
-            let mut from = interval.start;
-            for &to in breaks.chain([&FOREVER]) {
-                let part = interval.clipped(from, to);
-                from = to;
-                let Some(part) = part else {
-                    continue;
-                };
-
+            for part in interval.split_at(served) {
                 let unbroken = served.binary_search(&part.start).is_err();
                 match gaps.last_mut() {
                     Some(gap) if unbroken && gap.period().end == Some(part.start) => {

@@ -6,7 +6,7 @@ use highwater_core::kafka::message::Node;
 
 use crate::facts::{Facts, LONG_WAIT, NOTICEABLE, SHORTEST_STALL};
 use crate::index::Fault;
-use crate::interval::{FOREVER, Interval, Period, remove_overlaps, total_length, within};
+use crate::interval::{Interval, Period, remove_overlaps, total_length, within};
 use crate::losses::Losses;
 use crate::outages::ServiceOutages;
 use crate::read_delay::waits_from_send;
@@ -25,8 +25,9 @@ pub(crate) fn find(facts: Facts<'_>, outages: &ServiceOutages, losses: &Losses) 
 
     let receipts = &facts.index.read_times;
     let joined = join_across_send_intervals(blocked, receipts);
-    let parts = joined.iter().flat_map(|it| split_at(it, receipts));
+    let parts = joined.iter().flat_map(|it| it.split_at(receipts));
     let pauses = parts.filter_map(|part| {
+        let part = part.period();
         let first_missed = within(&missed, part).first()?.start;
         let pause = Period::new(start_of(facts, outages, part, first_missed), part.end);
         let has_outage = !within(&read_outages, pause).is_empty();
@@ -106,22 +107,6 @@ fn join_across_send_intervals(
         is_unbroken
     });
     intervals
-}
-
-/// The parts of `interval` between the consumer's `receipts`.
-fn split_at(interval: &Interval<()>, receipts: &[Millis]) -> Vec<Period> {
-    let later = &receipts[receipts.partition_point(|at| *at <= interval.start)..];
-    let breaks = later
-        .iter()
-        .take_while(|at| **at < interval.end_or_forever());
-
-    let mut parts = Vec::new();
-    let mut from = interval.start;
-    for &to in breaks.chain([&FOREVER]) {
-        parts.extend(interval.clipped(from, to).map(|part| part.period()));
-        from = to;
-    }
-    parts
 }
 
 /// When the pause around `part` began: at its fault, or at the last record if that is later. If the

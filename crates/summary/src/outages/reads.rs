@@ -220,17 +220,14 @@ fn first_response_time(facts: Facts<'_>, request: &Interval) -> Option<Millis> {
 
 /// The parts of a request in which its `broker` was one of the `replaced` leaders.
 fn parts_at_stale_leader(
-    mut request: Interval,
+    request: Interval,
     broker: BrokerId,
     replaced: &[Interval<BrokerSet>],
 ) -> Vec<Interval> {
-    request.by = Blocker::WrongLeader(broker);
-    let first = replaced.partition_point(|span| span.end.is_some_and(|end| end <= request.start));
-    replaced[first..]
+    within(replaced, request.period())
         .iter()
-        .take_while(|span| span.start < request.end_or_forever())
-        .filter(|span| span.by.contains(broker))
-        .filter_map(|span| request.clipped(span.start, span.end.unwrap_or(FOREVER)))
+        .filter(|part| part.by.contains(broker))
+        .map(|part| part.with(Blocker::WrongLeader(broker)))
         .collect()
 }
 

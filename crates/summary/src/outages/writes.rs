@@ -14,7 +14,7 @@ use crate::facts::{Facts, LONG_WAIT, NOTICEABLE, SHORTEST_STALL};
 use crate::index::ClusterStatus;
 use crate::interval::{
     FOREVER, Gap, Interval, Period, intervals_of_waits, merge_preferring_first, remove_overlaps,
-    subtract_intervals,
+    subtract_intervals, within,
 };
 
 pub fn find_outages(facts: Facts<'_>) -> Vec<ServiceOutage> {
@@ -76,10 +76,8 @@ fn outage_gaps(
 ) -> Vec<Gap> {
     let unavailable = unavailable_partition_intervals(facts);
     let acks: Vec<Millis> = received_acks(facts).map(|(_, at)| at).collect();
-    let too_slow: Vec<_> = slow_acks::intervals(facts, writes, &acks)
-        .iter()
-        .filter_map(|it| it.clipped(it.start, rejected_from))
-        .collect();
+    let too_slow = slow_acks::intervals(facts, writes, &acks);
+    let too_slow = within(&too_slow, Period::new(Millis(0), rejected_from));
     let mut blocked = blocked_producer_intervals(facts, writes, &unavailable, stalls, &too_slow);
     let served = stale_leader::serving_writes(facts);
     let faults = [
