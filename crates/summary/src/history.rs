@@ -223,7 +223,7 @@ fn stale_writes(facts: Facts<'_>, losses: &Losses) -> Vec<Interval<BrokerId>> {
             (None, Some(period)) => period.end = Some(append.since.at),
             (Some(loss), None) => {
                 let start = facts.event(loss).at;
-                let terms = facts.index.spans(|it| is_stale(it, broker).then_some(()));
+                let terms = facts.index.spans_where(&|it| is_stale(it, broker));
                 let term = terms.iter().rfind(|term| term.start <= append.since.at);
                 periods.extend(term.map(|term| Period::new(start, term.end).with(broker)));
             }

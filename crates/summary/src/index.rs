@@ -166,10 +166,12 @@ impl RunIndex {
             .map_or(TransactionState::Began, |(_, state)| *state)
     }
 
-    /// The periods without a controller.
-    pub(crate) fn controller_outages(&self) -> Vec<Period> {
-        let spans = self.spans(|status| status.controller_down.then_some(()));
-        spans.iter().map(Interval::period).collect()
+    /// The periods in which `condition` holds. See [`RunIndex::spans`].
+    pub(crate) fn spans_where(
+        &self,
+        condition: &dyn Fn(&ClusterStatus) -> bool,
+    ) -> Vec<Interval<()>> {
+        self.spans(|status| condition(status).then_some(()))
     }
 
     /// Splits the run wherever `property` changes, and omits the periods in which it is `None`. For

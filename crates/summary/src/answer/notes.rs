@@ -222,9 +222,7 @@ pub fn controller_down_finding(facts: Facts<'_>, said: &[Finding]) -> Option<Fin
 /// shutdowns that were blocked for long or still are.
 pub fn unfinished_step_findings(facts: Facts<'_>) -> Vec<Finding> {
     let is_held_up = |id: &BrokerId| {
-        let spans = facts
-            .index
-            .spans(|it| it.is_shutdown_blocked(*id).then_some(()));
+        let spans = facts.index.spans_where(&|it| it.is_shutdown_blocked(*id));
         spans.iter().any(|span| span.length() >= LONG_WAIT)
     };
     let brokers = facts.settings().brokers.iter().copied();

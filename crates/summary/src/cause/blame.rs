@@ -262,7 +262,7 @@ fn time_blamed(
 
     let blamed = facts
         .index
-        .spans(|status| is_blamed(facts, fault, reason, status).then_some(()));
+        .spans_where(&|status| is_blamed(facts, fault, reason, status));
     let parts = shared.iter().flat_map(|it| within(&blamed, it.period()));
     total_length(&parts.collect::<Vec<_>>())
 }

@@ -116,13 +116,9 @@ pub fn old_session(facts: Facts<'_>, period: &WaitPeriod) -> Option<Timeout> {
 
     let was_locked_out = |id| {
         let is_refusal = |event: &Event| matches!(event.kind, EventKind::RegistrationRefused { broker, .. } if broker == id);
-        let starts = facts.index.spans(|status| {
-            status
-                .registering
-                .minus(&status.down)
-                .contains(id)
-                .then_some(())
-        });
+        let starts = facts
+            .index
+            .spans_where(&|it| it.registering.contains(id) && !it.down.contains(id));
         starts.iter().any(|start| {
             let end = start.end_or_forever();
             period.second_half_contains(end)

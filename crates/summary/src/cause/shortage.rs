@@ -42,9 +42,7 @@ pub fn extend_shortages(facts: Facts<'_>, periods: &[WaitPeriod]) -> Vec<WaitPer
 fn shortage_behind(facts: Facts<'_>, period: &WaitPeriod) -> Option<Period> {
     // Short of one replica, the client lacks a leader, whatever the minimum is.
     let min = period.by.unmet_min_isr().filter(|min| *min > 1)?;
-    let shortages = facts
-        .index
-        .spans(|status| (status.replicas_short_of(min) > 0).then_some(()));
+    let shortages = facts.index.spans_where(&|it| it.replicas_short_of(min) > 0);
     let mut shortages = shortages.iter().map(|it| it.period());
     shortages.find(|it| it.overlap(period.period()) >= NOTICEABLE)
 }

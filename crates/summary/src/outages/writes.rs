@@ -333,7 +333,7 @@ fn follower_faults_that_block_sends(facts: Facts<'_>, stalls: &[Interval]) -> Ve
     let controller_outages = if facts.uses_zookeeper() {
         Vec::new()
     } else {
-        facts.index.controller_outages()
+        facts.index.spans_where(&|status| status.controller_down)
     };
 
     let mut blocking = Vec::new();
@@ -346,7 +346,7 @@ fn follower_faults_that_block_sends(facts: Facts<'_>, stalls: &[Interval]) -> Ve
         for outage in &controller_outages {
             blocking.extend(part_without_controller(
                 stall,
-                *outage,
+                outage.period(),
                 max_isr_shrink_delay,
             ));
         }
@@ -368,9 +368,9 @@ fn idle_starts(facts: Facts<'_>, stalls: &[Interval]) -> Vec<Interval> {
         }
     }
 
-    let sessions = facts.index.spans(|status| {
+    let sessions = facts.index.spans_where(&|status| {
         let mut isr = status.leader_isr.iter();
-        isr.any(|id| status.misses_heartbeats(id)).then_some(())
+        isr.any(|id| status.misses_heartbeats(id))
     });
     subtract_intervals(&idle, &sessions)
 }
