@@ -76,7 +76,6 @@ pub(super) fn find(facts: Facts<'_>, delays: &Delays<'_>) -> Option<Repair> {
         return None;
     }
 
-    let leader = status.partition.leader;
     let named = all_of.union(&some_of);
     let links: Vec<_> = named
         .iter()
@@ -93,8 +92,7 @@ pub(super) fn find(facts: Facts<'_>, delays: &Delays<'_>) -> Option<Repair> {
         links,
         traffic: outage.map_or(Traffic::Reads, |_| Traffic::Writes),
         controller,
-        producer_link: outage.is_some()
-            && leader.is_some_and(|id| status.is_link_blocked(Node::Producer, id)),
+        producer_link: outage.is_some() && status.leader_blocked_for(Node::Producer).is_some(),
         all_of,
         needed,
         some_of,

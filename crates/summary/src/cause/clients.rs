@@ -20,9 +20,7 @@ pub fn missing_response_reason(facts: Facts<'_>, broker: BrokerId, at: Millis) -
     }
 
     let status = facts.index.at(at);
-    if let Some(leader) = status.partition.leader
-        && status.is_link_blocked(Node::Consumer, leader)
-    {
+    if let Some(leader) = status.leader_blocked_for(Node::Consumer) {
         return WaitReason::ConsumerCutOff(leader);
     }
     if status.is_link_blocked(Node::Consumer, broker) && read_replica(facts, at) == Some(broker) {

@@ -18,8 +18,7 @@ pub fn held_hw_reason(facts: Facts<'_>, interval: &Interval, at: Millis) -> Wait
     let status = facts.index.at(at);
     let holders = interval.by.brokers();
     // A leader that still reaches the controller can remove the followers, so the fault is theirs.
-    if let Some(leader) = status.partition.leader
-        && status.is_link_blocked(Node::Controller, leader)
+    if let Some(leader) = status.leader_blocked_for(Node::Controller)
         && status
             .partition
             .replicas
@@ -148,10 +147,7 @@ fn is_all_committed(facts: Facts<'_>, period: &WaitPeriod) -> bool {
 /// Why the consumer's read replica has a lower HW than the leader at time `at`.
 pub fn stale_read_replica_reason(facts: Facts<'_>, broker: BrokerId, at: Millis) -> WaitReason {
     let status = facts.index.at(at);
-    let is_cut_off = status
-        .partition
-        .leader
-        .is_some_and(|leader| status.is_link_blocked(Node::Broker(broker), leader));
+    let is_cut_off = status.leader_blocked_for(Node::Broker(broker)).is_some();
     if is_cut_off || status.paused.contains(broker) || status.is_unresponsive(broker) {
         WaitReason::ReadReplicaNotFetching(broker)
     } else {

@@ -152,6 +152,12 @@ impl ClusterStatus {
         self.is_cut(client, broker) || self.is_held(client, broker)
     }
 
+    /// The elected leader, if its link to `node` is [blocked](ClusterStatus::is_link_blocked).
+    pub(crate) fn leader_blocked_for(&self, node: Node) -> Option<BrokerId> {
+        let leader = self.partition.leader?;
+        self.is_link_blocked(node, leader).then_some(leader)
+    }
+
     /// Whether requests of `client` to a broker go unanswered, without the connection being
     /// refused.
     pub fn is_unresponsive_for(&self, client: Node, broker: BrokerId) -> bool {
@@ -230,15 +236,10 @@ impl ClusterStatus {
     /// Whether a follower is down, unregistered, frozen, blackholed, or its link to the elected
     /// leader is cut or held.
     pub fn cannot_reach_leader(&self, follower: BrokerId) -> bool {
-        let is_blocked = |leader| self.is_link_blocked(Node::Broker(follower), leader);
-        let stopped = [
-            &self.down,
-            &self.registering,
-            &self.frozen,
-            &self.blackholed,
-        ];
-        stopped.iter().any(|set| set.contains(follower))
-            || self.partition.leader.is_some_and(is_blocked)
+        self.down.contains(follower)
+            || self.registering.contains(follower)
+            || self.is_unresponsive(follower)
+            || self.leader_blocked_for(Node::Broker(follower)).is_some()
     }
 
     /// The status before the first event.

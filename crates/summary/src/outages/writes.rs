@@ -252,10 +252,8 @@ fn ack_waits(facts: Facts<'_>, writes: &[&Write]) -> Vec<Interval> {
 /// The periods in which the producer's link to the leader is cut, or is held in either direction.
 fn unreachable_leader_intervals(facts: Facts<'_>) -> Vec<Interval> {
     facts.index.spans(|status| {
-        let leader = status.partition.leader?;
-        status
-            .is_link_blocked(Node::Producer, leader)
-            .then_some(Blocker::Unreachable(leader))
+        let leader = status.leader_blocked_for(Node::Producer)?;
+        Some(Blocker::Unreachable(leader))
     })
 }
 
