@@ -280,7 +280,7 @@ impl ClusterStatus {
             EventKind::Step { .. } => match action {
                 // A frozen process does not react to SIGTERM.
                 Some(&Action::Stop(id)) if !self.down.contains(id) && !self.frozen.contains(id) => {
-                    self.stopping.insert(id);
+                    return self.stopping.insert(id);
                 }
                 Some(&Action::Slow { from, to, latency }) => {
                     self.latencies.insert((from, to), latency);
@@ -301,33 +301,23 @@ impl ClusterStatus {
                 }
                 Some(
                     &(Action::HoldAlterPartition(id) | Action::LoseAlterPartitionResponse(id)),
-                ) => {
-                    self.isr_changes_held.insert(id);
-                }
+                ) => return self.isr_changes_held.insert(id),
                 Some(&Action::ReleaseAlterPartition(id)) => {
-                    self.isr_changes_held.remove(id);
+                    return self.isr_changes_held.remove(id);
                 }
-                Some(&Action::HoldMetadata(id)) => {
-                    self.metadata_held.insert(id);
-                }
+                Some(&Action::HoldMetadata(id)) => return self.metadata_held.insert(id),
                 Some(&Action::DeliverMetadata {
                     broker,
                     count: None,
-                }) => {
-                    self.metadata_held.remove(broker);
-                }
-                Some(&Action::Hold { from, to }) => {
-                    self.held.insert((from, to));
-                }
+                }) => return self.metadata_held.remove(broker),
+                Some(&Action::Hold { from, to }) => return self.held.insert((from, to)),
                 // `release` with a count lets only that many messages through, so it does not end
                 // the hold.
                 Some(&Action::Release {
                     from,
                     to,
                     count: None,
-                }) => {
-                    self.held.remove(&(from, to));
-                }
+                }) => return self.held.remove(&(from, to)),
                 _ => return false,
             },
             EventKind::ControllerStopped => self.controller_down = true,
