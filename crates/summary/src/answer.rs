@@ -52,7 +52,7 @@ use crate::logs::LogDifference;
 use crate::losses::Losses;
 use crate::outages::{Service, ServiceOutage, ServiceOutages};
 use crate::results::Harms;
-use crate::trial::RelativeOutcome;
+use crate::trial::grows;
 use crate::{Analysis, NOTICEABLE, SendFailure, Timeout, Waits, read_delay};
 
 /// The outcome of a run as the application experiences it.
@@ -254,11 +254,7 @@ impl Answer {
         // A pause without an end is explained by the outage of writes.
         let longest_shown = read_pause
             .map(|pause| pause.period)
-            .filter(|pause| {
-                pause.end.is_some()
-                    && RelativeOutcome::compare_durations(since_send.delay(), pause.length())
-                        == RelativeOutcome::Worse
-            })
+            .filter(|pause| pause.end.is_some() && grows(since_send.delay(), pause.length()))
             .or(longest_send_to_read);
         let delays = Delays {
             writes: ServiceDelays::new(facts, Service::Writes, &outages.writes, waits),

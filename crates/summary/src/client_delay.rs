@@ -12,7 +12,7 @@ use crate::interval::{FOREVER, Period};
 use crate::losses::Losses;
 use crate::outages::{Service, ServiceOutage, ServiceOutages};
 use crate::read_delay::ReadWait;
-use crate::trial::RelativeOutcome;
+use crate::trial::grows;
 use crate::{delay, read_delay};
 
 /// A duration of one client, and what it measures.
@@ -72,10 +72,7 @@ impl ClientDelay {
         let [wait, other] = [waits, others].map(|all| ClientDelay::longest(all.into_iter()));
 
         let without_service = other.map_or(Millis(0), ClientDelay::length);
-        let is_longer = |wait: &ClientDelay| {
-            RelativeOutcome::compare_durations(without_service, wait.length())
-                == RelativeOutcome::Worse
-        };
+        let is_longer = |wait: &ClientDelay| grows(without_service, wait.length());
         wait.filter(is_longer).or(other)
     }
 }

@@ -8,7 +8,7 @@ use crate::cause::{WaitCause, WaitReason, causes_of, conclude, is_major_part};
 use crate::facts::{Facts, SHORTEST_STALL};
 use crate::interval::{Interval, Period, merge_preferring_first, total_length, within};
 use crate::outages::{Service, ServiceOutage};
-use crate::trial::RelativeOutcome;
+use crate::trial::grows;
 use crate::waits::WaitPeriod;
 
 /// One record's wait for its ack, or for the consumer to receive it.
@@ -216,9 +216,6 @@ impl RecordWait<'_> {
 
         // With batching, this send's ack would be the first after those of the requests in flight.
         acks.get(facts.settings().max_in_flight as usize)
-            .is_some_and(|batched| {
-                RelativeOutcome::compare_durations(batched.since(self.period.start), length)
-                    == RelativeOutcome::Worse
-            })
+            .is_some_and(|batched| grows(batched.since(self.period.start), length))
     }
 }

@@ -38,6 +38,11 @@ impl<'a> AnalyzedRun<'a> {
     }
 }
 
+/// Whether `after` exceeds `before` by more than a tenth of `after`.
+pub(crate) fn grows(before: Millis, after: Millis) -> bool {
+    RelativeOutcome::compare_durations(before, after) == RelativeOutcome::Worse
+}
+
 /// How one result of a run, such as a delay, compares with the same result of another run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum RelativeOutcome {

@@ -6,7 +6,7 @@ use highwater_core::sim::impact::OutageKind;
 use super::Availability;
 use crate::facts::{Facts, LONG_WAIT};
 use crate::interval::Period;
-use crate::trial::RelativeOutcome;
+use crate::trial::grows;
 
 /// A period in which the consumer received no record, although it had an outage or one was sent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -38,8 +38,7 @@ pub(super) fn choose(
         }),
     };
     let is_reported = |pause: &ReadPause| {
-        let change = RelativeOutcome::compare_durations(reads.delay(), pause.period.length());
-        let says_more = change == RelativeOutcome::Worse;
+        let says_more = grows(reads.delay(), pause.period.length());
         match pause.period.end {
             Some(_) => facts.run.scenario.has_traffic() || (pause.is_below_min_isr && says_more),
             None => says_more,

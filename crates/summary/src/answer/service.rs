@@ -13,7 +13,7 @@ use crate::interval::{Period, within};
 use crate::outages::{self, Service, ServiceOutage};
 use crate::prevention::Traffic;
 use crate::timeout::Timeout;
-use crate::trial::RelativeOutcome;
+use crate::trial::grows;
 use crate::waits::{WaitPeriod, Waits};
 
 /// The interruptions and delays of either writes or reads.
@@ -106,11 +106,8 @@ impl Availability {
     /// is over 10 % shorter).
     pub fn wait_longer_than_outage(self) -> Option<Period> {
         let outage = self.longest_outage.map_or(Millis(0), Period::length);
-        self.longest_wait.filter(|wait| {
-            wait.length() >= SHORTEST_STALL
-                && RelativeOutcome::compare_durations(outage, wait.length())
-                    == RelativeOutcome::Worse
-        })
+        self.longest_wait
+            .filter(|wait| wait.length() >= SHORTEST_STALL && grows(outage, wait.length()))
     }
 
     /// The worst delay: the length of [`Availability::wait_longer_than_outage`], or else of the

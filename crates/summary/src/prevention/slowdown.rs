@@ -6,7 +6,7 @@ use crate::answer::{Answer, Availability, ReadsAtEnd};
 use crate::facts::{LONG_WAIT, SHORTEST_STALL};
 use crate::interval::FOREVER;
 use crate::outages::ServiceOutage;
-use crate::trial::{AnalyzedRun, RelativeOutcome};
+use crate::trial::{AnalyzedRun, RelativeOutcome, grows};
 
 /// The requests that a [`Slowdown`] affects.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -166,11 +166,6 @@ impl Outages<'_> {
             availability,
         }
     }
-}
-
-/// Whether `after` exceeds `before` by more than a tenth of `after`.
-fn grows(before: Millis, after: Millis) -> bool {
-    RelativeOutcome::compare_durations(before, after) == RelativeOutcome::Worse
 }
 
 /// Compares the outages, and the longest wait if the outages do not account for it. `expiry` is the

@@ -4,7 +4,7 @@ use super::ranking::delay_weight;
 use super::{ChangeCost, Slowdown, Traffic};
 use crate::answer::Answer;
 use crate::outages::Service;
-use crate::trial::RelativeOutcome;
+use crate::trial::grows;
 
 /// The [`ChangeCost::SlowerUnderTraffic`] for `costs`, if the runs have traffic and the costs
 /// include a delay that ends.
@@ -37,9 +37,7 @@ pub(super) fn summarize(
 
     // Beside a cost to writes, reads are mentioned only if their tile shows it.
     let reads_wait_longer = if slows_writes {
-        !rerun.outlasts_run(Service::Reads)
-            && RelativeOutcome::compare_durations(original.read_delay(), rerun.read_delay())
-                == RelativeOutcome::Worse
+        !rerun.outlasts_run(Service::Reads) && grows(original.read_delay(), rerun.read_delay())
     } else {
         slows_reads
     };
