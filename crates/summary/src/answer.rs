@@ -313,7 +313,7 @@ impl Answer {
             only_acks_all: write_outage
                 .is_some_and(|outage| facts.has_weaker_ack_during(outage.period)),
             hit_limit: facts.run.cut_off,
-            records_stay_hidden: reads.longest_wait.is_some_and(|wait| wait.end.is_none())
+            records_stay_hidden: reads.has_ongoing_wait()
                 && facts.run.outlook().records == Recovery::NeedsRepair,
             main_reasons: reason::main_reasons(&reasons, worst_harm),
             reasons,
@@ -333,8 +333,7 @@ impl Answer {
             Some(frozen) if !reads.endless => Some(ReadsAtEnd::FrozenHw(frozen)),
             _ if reads.has_ongoing_outage() => Some(ReadsAtEnd::Outage),
             _ => reads
-                .longest_wait
-                .is_some_and(|wait| wait.end.is_none())
+                .has_ongoing_wait()
                 .then_some(ReadsAtEnd::HiddenRecords),
         }
     }

@@ -122,10 +122,7 @@ impl Answer {
     /// Whether the client is still without service, or a record still waits, when the run ends.
     pub(crate) fn outlasts_run(&self, service: Service) -> bool {
         match service {
-            Service::Writes => {
-                self.writes.has_ongoing_outage()
-                    || self.writes.longest_wait.is_some_and(|it| it.end.is_none())
-            }
+            Service::Writes => self.writes.has_ongoing_outage() || self.writes.has_ongoing_wait(),
             Service::Reads => self.reads_at_end().is_some() || self.lasting_read_pause().is_some(),
         }
     }

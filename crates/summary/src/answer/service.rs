@@ -94,9 +94,14 @@ impl Availability {
             .is_some_and(|outage| outage.end.is_none())
     }
 
+    /// Whether a record is still waiting when the run ends.
+    pub(crate) fn has_ongoing_wait(self) -> bool {
+        self.longest_wait.is_some_and(|wait| wait.end.is_none())
+    }
+
     /// Replaces the longest wait, unless that outlasts the run.
     pub(super) fn with_longest_wait(mut self, wait: Option<Period>) -> Availability {
-        if wait.is_some() && self.longest_wait.is_none_or(|own| own.end.is_some()) {
+        if wait.is_some() && !self.has_ongoing_wait() {
             self.longest_wait = wait;
         }
         self

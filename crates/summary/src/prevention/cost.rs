@@ -6,7 +6,7 @@ use highwater_core::kafka::settings::Acks;
 use highwater_core::scenario::Script;
 use highwater_core::sim::{RecordVerdict, Verdict};
 
-use super::problem::{Problem, has_unreadable_records, is_lesser_loss};
+use super::problem::{Problem, is_lesser_loss};
 use super::remaining::wait_outlasts_run;
 use super::slowdown::{Slowdown, Traffic, slowdowns};
 use super::traffic_cost;
@@ -187,7 +187,7 @@ impl Problem {
     /// States the rerun's [`ReadsAtEnd`], unless that is an outage, which is a [`Slowdown`].
     fn hidden_records_cost(&self, runs: [AnalyzedRun<'_>; 2]) -> Option<ChangeCost> {
         let [before, after] = runs.map(AnalyzedRun::answer);
-        let hides_records = has_unreadable_records(after) && !has_unreadable_records(before);
+        let hides_records = after.reads.has_ongoing_wait() && !before.reads.has_ongoing_wait();
         match after.reads_at_end() {
             // If writes are stopped too, the HW matters only to a consumer that waits.
             Some(ReadsAtEnd::FrozenHw(_)) => (!after.writes.has_ongoing_outage()

@@ -178,9 +178,7 @@ impl Problem {
             }
             (Problem::Duplicate(_) | Problem::Reorder(_), Data::LogsDiffer(_)) => false,
             (Problem::FailedSends, _) => {
-                let wait = other.writes.longest_wait;
-                let is_pending = wait.is_some_and(|wait| wait.end.is_none());
-                other.failed == 0 && !is_pending && !is_misdelivered(verdict)
+                other.failed == 0 && !other.writes.has_ongoing_wait() && !is_misdelivered(verdict)
             }
             (Problem::Skip(_), _) => skipped_and_retained(verdict).is_none(),
             _ => true,
@@ -218,7 +216,7 @@ fn may_stay_stopped(service: Availability, verdict: &Verdict) -> bool {
 
 /// Whether a record is unreadable at the end, and no timer is known to change that.
 fn may_stay_hidden(answer: &Answer) -> bool {
-    answer.records_stay_hidden || (has_unreadable_records(answer) && !answer.reads.ends_by_itself)
+    answer.records_stay_hidden || (answer.reads.has_ongoing_wait() && !answer.reads.ends_by_itself)
 }
 
 /// Whether `before` loses a record that the producer had reason to count as written, and `after`
@@ -250,12 +248,4 @@ fn skipped_and_retained(verdict: &Verdict) -> Option<Records> {
     matching_records(verdict, &|record| {
         record.skipped && record.deleted.is_none()
     })
-}
-
-/// Whether a record in the log is still unreadable when the run ends.
-pub(super) fn has_unreadable_records(answer: &Answer) -> bool {
-    answer
-        .reads
-        .longest_wait
-        .is_some_and(|wait| wait.end.is_none())
 }

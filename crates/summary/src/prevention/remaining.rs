@@ -2,7 +2,6 @@
 
 use highwater_core::kafka::ids::Millis;
 
-use super::problem::has_unreadable_records;
 use super::{Problem, Traffic};
 use crate::answer::Answer;
 use crate::facts::SHORTEST_STALL;
@@ -31,5 +30,5 @@ pub(super) fn find(problem: &Problem, rerun: &Answer) -> Option<RemainingDelay> 
 
 /// Whether `problem` includes hidden records, and `rerun` still ends with some.
 pub(super) fn wait_outlasts_run(problem: &Problem, rerun: &Answer) -> bool {
-    matches!(problem, Problem::Stall { hidden: true, .. }) && has_unreadable_records(rerun)
+    matches!(problem, Problem::Stall { hidden: true, .. }) && rerun.reads.has_ongoing_wait()
 }
