@@ -41,7 +41,6 @@ pub use read_pause::ReadPause;
 pub use service::{Availability, FrozenHw};
 pub(crate) use stranded::has_stranded_records;
 
-use copies::WeakestAck;
 use service::{Delays, ServiceDelays};
 
 use crate::cause::WaitReason;
@@ -263,7 +262,7 @@ impl Answer {
         };
         let write_outage = delays.writes.longest_outage();
         let reads = delays.reads.availability;
-        let weakest = WeakestAck::of(facts);
+        let weakest = copies::weakest_ack(facts);
 
         let reasons = reason::choose_reasons(facts, record_problems.first(), &delays, weakest);
         // An endless outage is worse than a duplicate, and so is the problem to explain first.
@@ -282,10 +281,10 @@ impl Answer {
             ),
             log_difference: LogDifference::in_isr(facts.final_cluster()),
             new_leader: new_leader(facts),
-            copies: weakest.map(|ack| ack.copies),
+            copies: weakest.map(|(copies, _)| copies),
             acks_exception: weakest
-                .filter(|ack| ack.acks != facts.settings().acks)
-                .map(|ack| (ack.record, ack.acks)),
+                .filter(|(_, ack)| ack.acks != facts.settings().acks)
+                .map(|(_, ack)| (ack.first_record, ack.acks)),
             writes: delays.writes.availability,
             reads,
             longest_send_to_read,

@@ -4,7 +4,6 @@ use highwater_core::kafka::event::EventKind;
 use highwater_core::kafka::ids::{BrokerId, EventId, LeaderEpoch, Offset};
 use highwater_core::kafka::map::Map;
 use highwater_core::kafka::record::{Batch, Payload};
-use highwater_core::kafka::settings::Acks;
 
 use super::ack::Ack;
 use crate::Severity;
@@ -48,28 +47,9 @@ impl Copies {
 
 /// The ack of the record that had the fewest copies when it was acknowledged. In a tie, the
 /// earliest ack.
-#[derive(Clone, Copy)]
-pub(super) struct WeakestAck {
-    pub record: u64,
-    pub acks: Acks,
-    pub leader: BrokerId,
-    /// The event in which the leader sent the ack.
-    pub sent: EventId,
-    pub copies: Copies,
-}
-
-impl WeakestAck {
-    pub fn of(facts: Facts<'_>) -> Option<WeakestAck> {
-        let acks = copies_at_each_ack(facts).into_iter();
-        let (copies, ack) = acks.min_by_key(|(copies, _)| copies.fewest)?;
-        Some(WeakestAck {
-            record: ack.first_record,
-            acks: ack.acks,
-            leader: ack.broker,
-            sent: ack.sent.event,
-            copies,
-        })
-    }
+pub(super) fn weakest_ack(facts: Facts<'_>) -> Option<(Copies, Ack)> {
+    let acks = copies_at_each_ack(facts).into_iter();
+    acks.min_by_key(|(copies, _)| copies.fewest)
 }
 
 /// Every ack with the copies of its batch, in the order in which the acks were sent.

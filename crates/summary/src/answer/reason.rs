@@ -6,7 +6,7 @@ use highwater_core::kafka::cause::Quantity;
 use highwater_core::kafka::event::EventKind;
 use highwater_core::kafka::settings::Acks;
 
-use super::copies::WeakestAck;
+use super::ack::Ack;
 use super::delays::{MAX_CAUSES, explain_delays};
 use super::failures::main_failure_findings;
 use super::leader_changes::{
@@ -15,7 +15,7 @@ use super::leader_changes::{
 use super::loss::{endangered_records_findings, lossless_election};
 use super::record_problem::RecordProblem;
 use super::service::{Availability, Delays, outage_ahead_finding};
-use super::{Period, initial_records, notes, repair};
+use super::{Copies, Period, initial_records, notes, repair};
 use crate::cause::WaitReason;
 use crate::facts::{Facts, LONG_WAIT};
 use crate::finding::{Finding, LossFinding, NoteFinding, OutageFinding, Severity};
@@ -27,7 +27,7 @@ pub(super) fn choose_reasons(
     facts: Facts<'_>,
     problem: Option<&RecordProblem>,
     delays: &Delays<'_>,
-    weakest: Option<WeakestAck>,
+    weakest: Option<(Copies, Ack)>,
 ) -> Vec<Finding> {
     // The fixes may switch unclean election off, so the line must say that there was one.
     let harms = problem.iter().flat_map(|it| &it.causes);
@@ -161,9 +161,9 @@ pub(super) fn outlook_finding(facts: Facts<'_>, delays: &Delays<'_>) -> Option<F
 
 /// Chooses the most informative findings when no loss, outage, delay or failed send has supplied a
 /// reason.
-fn fallback_reasons(facts: Facts<'_>, weakest: Option<WeakestAck>) -> Vec<Finding> {
+fn fallback_reasons(facts: Facts<'_>, weakest: Option<(Copies, Ack)>) -> Vec<Finding> {
     // A risky ack explains a tile, but must not hide what became of the leader.
-    let risk = weakest.filter(|ack| ack.copies.is_at_risk());
+    let risk = weakest.filter(|(copies, _)| copies.is_at_risk());
     if let Some(ack) = risk.and_then(|ack| explain_weakest_ack(facts, ack)) {
         return [ack].into_iter().chain(handover_finding(facts)).collect();
     }
@@ -184,15 +184,15 @@ fn fallback_reasons(facts: Facts<'_>, weakest: Option<WeakestAck>) -> Vec<Findin
 }
 
 /// Explains why the leader did not wait for more copies before it sent `ack`.
-fn explain_weakest_ack(facts: Facts<'_>, ack: WeakestAck) -> Option<Finding> {
-    let WeakestAck { record, copies, .. } = ack;
+fn explain_weakest_ack(facts: Facts<'_>, (copies, ack): (Copies, Ack)) -> Option<Finding> {
+    let record = ack.first_record;
     Some(match ack.acks {
         Acks::All if copies.fewest == copies.replicas => Finding::Note(NoteFinding::AckedByAll),
         Acks::All => {
             // The leader applies the value and the cap that it knows, which can be older than the
             // controller's.
-            let completion = facts.run.events[..ack.sent.0 as usize].iter().rfind(|event| {
-                matches!(event.kind, EventKind::ProduceCompleted { broker, .. } if broker == ack.leader)
+            let completion = facts.run.events[..ack.sent.event.0 as usize].iter().rfind(|event| {
+                matches!(event.kind, EventKind::ProduceCompleted { broker, .. } if broker == ack.broker)
             })?;
             // A member of the ISR can have dropped the record since it fetched it. The size of the
             // ISR is then not the reason.
