@@ -35,7 +35,7 @@ pub(crate) use ranking::{causes_of, is_major_part};
 pub(crate) use transaction::HangingTransaction;
 
 use crate::facts::Facts;
-use crate::interval::{Interval, remove_overlaps, total_length};
+use crate::interval::{Interval, Period, remove_overlaps, total_length, within};
 use crate::outages::{Service, SlowAck, rejects_as_stale_leader};
 use crate::timeout::Timeout;
 use crate::waits::WaitPeriod;
@@ -553,6 +553,15 @@ pub(crate) fn conclude(facts: Facts<'_>, period: &WaitPeriod) -> WaitCause {
         }
         _ => clients::conclude(facts, period),
     }
+}
+
+/// The causes of a `wait` of the consumer, whose `periods` are given.
+pub(crate) fn causes_during(
+    facts: Facts<'_>,
+    periods: &[WaitPeriod],
+    wait: Period,
+) -> Vec<WaitCause> {
+    causes_of(facts, Service::Reads, within(periods, wait), wait, conclude)
 }
 
 /// The main cause of one interval in which a send waited.

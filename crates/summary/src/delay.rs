@@ -49,13 +49,9 @@ pub fn ack_waits<'a>(facts: Facts<'a>) -> Vec<RecordWait<'a>> {
 /// end if the consumer has yet to receive the records. If it never will, the wait ends when they
 /// become readable. Omits discarded and skipped records.
 pub fn read_waits<'a>(facts: Facts<'a>) -> Vec<RecordWait<'a>> {
-    let reads = &facts.index.read_times;
     let skipped = facts.records(&|record| record.skipped).unwrap_or_default();
     let unread = unread_records(facts);
-    let next_read = |readable| {
-        let next = reads.get(reads.partition_point(|at| *at < readable));
-        next.copied().unwrap_or(readable)
-    };
+    let next_read = |readable| facts.index.next_read(readable).unwrap_or(readable);
 
     let wait = |write: &'a Write| {
         let record = write.records.start;

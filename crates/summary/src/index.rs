@@ -119,6 +119,12 @@ impl RunIndex {
         self.status_after_events(u32::MAX)
     }
 
+    /// When the consumer first received records at or after `at`.
+    pub(crate) fn next_read(&self, at: Millis) -> Option<Millis> {
+        let next = self.read_times.partition_point(|read| *read < at);
+        self.read_times.get(next).copied()
+    }
+
     /// The controller's changes to the partition, in order.
     pub fn partition_changes(&self) -> &[PartitionChange] {
         &self.partition_changes

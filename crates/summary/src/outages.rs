@@ -22,7 +22,8 @@ pub(crate) use stale_leader::{
 };
 
 use crate::cause::{
-    WaitCause, WaitReason, causes_of, conclude, read_outage_reason, refine, send_reason,
+    WaitCause, WaitReason, causes_during, causes_of, conclude, read_outage_reason, refine,
+    send_reason,
 };
 use crate::facts::{Facts, LONG_WAIT, NOTICEABLE};
 use crate::interval::{Gap, Period, merge_preferring_first, within};
@@ -102,13 +103,7 @@ impl ServiceOutages {
             };
             outage.periods = within(waits.periods(Service::Reads), pause);
             if outage.period.end.is_some() {
-                outage.causes = causes_of(
-                    facts,
-                    Service::Reads,
-                    outage.periods.clone(),
-                    pause,
-                    conclude,
-                );
+                outage.causes = causes_during(facts, &outage.periods, pause);
             }
             outage.period = pause;
         }

@@ -11,10 +11,10 @@ use super::leader_changes::{
 use super::loss::{endangered_records_findings, lossless_election};
 use super::reason::outlook_finding;
 use super::record_problem::RecordProblem;
-use super::service::{Delays, ServiceDelays, causes_during};
+use super::service::{Delays, ServiceDelays};
 use super::timeouts::unnamed_timeout_findings;
 use super::{Answer, Data, Period, initial_records, notes, repair};
-use crate::cause::{WaitCause, superseded_cause};
+use crate::cause::{WaitCause, causes_during, superseded_cause};
 use crate::delay::{RecordWait, longest_wait_outside_outages};
 use crate::facts::{Facts, LONG_WAIT};
 use crate::finding::{Finding, NoteFinding, OutageFinding, OutcomeFinding};

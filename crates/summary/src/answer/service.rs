@@ -5,11 +5,11 @@ use highwater_core::sim::Recovery;
 use highwater_core::sim::impact::Blocker;
 
 use super::initial_records;
-use crate::cause::{WaitCause, causes_of, conclude};
+use crate::cause::{WaitCause, causes_during};
 use crate::delay::{self, RecordWait};
 use crate::facts::{Facts, LONG_WAIT, SHORTEST_STALL};
 use crate::finding::{Finding, OutageFinding};
-use crate::interval::{Period, within};
+use crate::interval::Period;
 use crate::outages::{self, Service, ServiceOutage};
 use crate::prevention::Traffic;
 use crate::timeout::Timeout;
@@ -135,15 +135,6 @@ pub(super) fn outage_ahead_finding(writes: Availability, reads: Availability) ->
         traffic,
         timeout: Timeout::METADATA_MAX_AGE,
     }))
-}
-
-/// The causes of a `wait` of the consumer, whose `periods` are given.
-pub(super) fn causes_during(
-    facts: Facts<'_>,
-    periods: &[WaitPeriod],
-    wait: Period,
-) -> Vec<WaitCause> {
-    causes_of(facts, Service::Reads, within(periods, wait), wait, conclude)
 }
 
 /// The delays of both clients.

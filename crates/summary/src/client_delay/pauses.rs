@@ -24,7 +24,7 @@ pub(crate) fn find(facts: Facts<'_>, outages: &ServiceOutages, losses: &Losses) 
     let blocked = remove_overlaps(missed.iter().cloned().chain(unwritten).collect());
 
     let receipts = &facts.index.read_times;
-    let joined = join_across_send_intervals(blocked, receipts);
+    let joined = join_across_send_intervals(facts, blocked);
     let parts = joined.iter().flat_map(|it| it.split_at(receipts));
     let pauses = parts.filter_map(|part| {
         let part = part.period();
@@ -93,14 +93,14 @@ fn traffic_periods(facts: Facts<'_>) -> Vec<Interval<()>> {
 
 /// Joins intervals that are at most a second apart, if the consumer got nothing in between.
 fn join_across_send_intervals(
+    facts: Facts<'_>,
     mut intervals: Vec<Interval<()>>,
-    receipts: &[Millis],
 ) -> Vec<Interval<()>> {
     intervals.dedup_by(|next, joined| {
         let end = joined.end_or_forever();
-        let receipt = receipts.get(receipts.partition_point(|at| *at < end));
+        let receipt = facts.index.next_read(end);
         let is_unbroken =
-            next.start.since(end) <= LONG_WAIT && receipt.is_none_or(|at| *at > next.start);
+            next.start.since(end) <= LONG_WAIT && receipt.is_none_or(|at| at > next.start);
         if is_unbroken {
             joined.end = next.end;
         }

@@ -39,7 +39,6 @@ pub fn serving_writes(facts: Facts<'_>) -> Vec<Interval> {
 /// The times in which the consumer received the records that a stale leader took, or would have.
 pub fn serving_reads(facts: Facts<'_>) -> Vec<Interval> {
     let received = facts.received_records();
-    let reads = &facts.index.read_times;
     serving(facts, Service::Reads, &|record, term| {
         // A send that no broker took says nothing about the consumer.
         let first = record.appended.first()?;
@@ -54,9 +53,7 @@ pub fn serving_reads(facts: Facts<'_>) -> Vec<Interval> {
             return Some(false);
         }
 
-        let read = record
-            .visible
-            .and_then(|since| reads.get(reads.partition_point(|at| *at < since.at)));
+        let read = record.visible.and_then(|it| facts.index.next_read(it.at));
         // Any read during the term counts, and so does one that arrives just after its end.
         Some(read.is_some_and(|at| at.since(term.end_or_forever()) <= max_response_time(facts)))
     })
