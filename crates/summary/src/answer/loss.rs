@@ -463,7 +463,7 @@ pub fn lossless_election(facts: Facts<'_>, period: Period) -> Option<(Millis, Fi
     }
     facts.index.elections().find_map(|election| {
         let broker = election.winner;
-        let at = facts.event(election.event).at;
+        let at = election.at;
         let finding = match election.kind {
             _ if !(period.start..=period.end_or_forever()).contains(&at) => None,
             // The previous leader's re-election needs neither ELR nor unclean election.

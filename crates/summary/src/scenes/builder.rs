@@ -33,12 +33,22 @@ pub fn build_scenes(
         with_sends.filter_map(move |outage| Some((outage.period.end?, service)))
     };
     // Writes are inserted last, so they name the scene if both resume in the same millisecond.
-    let mut recoveries = Map::new();
-    for (at, service) in ends(Service::Reads).chain(ends(Service::Writes)) {
-        recoveries.insert(at, service);
-    }
+    let recoveries: Map<_, _> = ends(Service::Reads).chain(ends(Service::Writes)).collect();
 
-    let mut builder = SceneBuilder::new(script, run, &summary.index, fetch_rows);
+    let start = empty_scene(Opening::Start, 0, Instant::default(), fetch_rows);
+    let mut builder = SceneBuilder {
+        run,
+        index: &summary.index,
+        script,
+        has_steady_traffic: has_steady_traffic(run),
+        fetch_rows,
+        scenes: vec![start],
+        last_action_at: Millis(0),
+        has_partition_changed: false,
+        is_scene_closed: false,
+        answered_query: None,
+        timed_out: Vec::new(),
+    };
     for events in run.events.chunk_by(|a, b| a.at == b.at) {
         for event in events {
             builder.add_event(event);
@@ -155,32 +165,6 @@ struct SceneBuilder<'a> {
 }
 
 impl<'a> SceneBuilder<'a> {
-    fn new(
-        script: &'a Script,
-        run: &'a Run,
-        index: &'a RunIndex,
-        fetch_rows: FetchRows,
-    ) -> SceneBuilder<'a> {
-        SceneBuilder {
-            run,
-            index,
-            script,
-            has_steady_traffic: has_steady_traffic(run),
-            fetch_rows,
-            scenes: vec![empty_scene(
-                Opening::Start,
-                0,
-                Instant::default(),
-                fetch_rows,
-            )],
-            last_action_at: Millis(0),
-            has_partition_changed: false,
-            is_scene_closed: false,
-            answered_query: None,
-            timed_out: Vec::new(),
-        }
-    }
-
     fn action(&self, step: u32) -> &'a Action {
         &self.run.scenario.steps[step as usize].action
     }
