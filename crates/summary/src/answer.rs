@@ -126,7 +126,7 @@ pub struct Answer {
     pub full: Details,
 }
 
-/// What keeps the consumer from reading when a run ends. Several can apply, but a reader gets one.
+/// The reason that the consumer cannot read when a run ends. Several can apply, but one is shown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ReadsAtEnd {
     FrozenHw(FrozenHw),

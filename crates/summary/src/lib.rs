@@ -106,14 +106,14 @@ impl Analysis {
     }
 }
 
-/// What happened in a run, to the cluster (`index`) and to the application (`answer`).
+/// The course of a run, for the cluster (`index`) and for the application (`answer`).
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Summary {
     /// The faults, replica roles and ISR throughout the run.
     pub index: RunIndex,
     /// The periods in which the producer could get no ack, or the consumer no committed record.
     pub outages: ServiceOutages,
-    /// What held writes and reads up, at each moment of an outage or a record's wait.
+    /// The reason that writes and reads waited, at each moment of an outage or a record's wait.
     pub waits: Waits,
     pub losses: Losses,
     /// The duration that each client shows at each moment of live play.

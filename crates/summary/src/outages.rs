@@ -144,8 +144,8 @@ impl Service {
         }
     }
 
-    /// What becomes of an outage of this service that outlasts the run. It looks ahead, so call it
-    /// only if there is one.
+    /// Predicts the fate of an outage of this service that outlasts the run. It looks ahead, so
+    /// call it only if there is one.
     pub(crate) fn recovery(self, facts: Facts<'_>) -> Recovery {
         match self {
             Service::Writes => match facts.run.outlook().writes {

@@ -70,7 +70,7 @@ pub struct Remedy {
     /// The side effects of the change, compared with the original run. Readers see the
     /// [`Remedy::side_effects`].
     pub costs: Vec<ChangeCost>,
-    /// What is left of a [`Problem::Stall`], such as the outage of a failover.
+    /// The remainder of a [`Problem::Stall`], such as the outage of a failover.
     pub remaining: Option<RemainingDelay>,
     /// Whether the wait for hidden records ends only after the rerun. They need not arrive then,
     /// because their transaction may time out.

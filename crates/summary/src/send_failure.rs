@@ -5,7 +5,7 @@ use highwater_core::kafka::event::{Event, EventKind, Outcome};
 use highwater_core::kafka::ids::SendId;
 use highwater_core::kafka::map::Map;
 
-/// What the producer knows about a send that failed.
+/// The producer's knowledge of a send that failed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SendFailure {
     /// No request left the producer, so no broker saw the records.

@@ -49,7 +49,7 @@ impl Waits {
         }
     }
 
-    /// What kept the records in the leader's log from becoming readable, even while the consumer
+    /// The reasons that the records in the leader's log were unreadable, even while the consumer
     /// waited for something else. The periods are in order, and do not overlap.
     pub fn unreadable(&self) -> &[WaitPeriod] {
         &self.unreadable
@@ -157,7 +157,7 @@ fn unconfirmed_intervals(
         .chain(in_transit)
 }
 
-/// What held the `ack` of `write` up during `period`.
+/// The blockers of the `ack` of `write` during `period`.
 fn ack_intervals(facts: Facts<'_>, write: &Write, ack: &Wait, period: Period) -> Vec<Interval> {
     let intervals = holds_within(ack, period);
     let (Some(hidden), Acks::All) = (&write.hidden, facts.call(write.send).acks) else {
@@ -255,7 +255,7 @@ fn silent_replica_periods(facts: Facts<'_>, replica: BrokerId) -> Vec<WaitPeriod
     refine(facts, silences, read_outage_reason)
 }
 
-/// What kept `write` from the consumer during `period`. The blocker is `NotInLog` before the
+/// The blockers that kept `write` from the consumer during `period`. They are `NotInLog` before the
 /// append, and `Network` once the records are readable.
 fn read_intervals(write: &Write, period: Period) -> Vec<Interval> {
     let whole = period.with(Blocker::NotInLog);

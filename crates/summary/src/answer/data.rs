@@ -24,7 +24,7 @@ pub enum Data {
         /// The brokers whose final logs hold any of `records`, or the first lost record of the
         /// initial state. None of them leads.
         kept_by: BrokerSet,
-        /// What became of those brokers.
+        /// The final state of those brokers.
         keepers: Keepers,
         /// The lost records that any of them holds.
         kept: Records,

@@ -352,7 +352,7 @@ impl<'a> Losses<'a> {
         vec![finding]
     }
 
-    /// What kept the group's records from being committed until `next` took over, or the run ended.
+    /// Why the group's records stayed uncommitted until `next` took over, or the run ended.
     fn obstacle(&self, group: &LossGroup<'_>, next: Option<Takeover>) -> Option<CommitObstacle> {
         let Facts { run, index, .. } = self.facts;
         let since = self.last_held_by_leader(group.first)?;

@@ -14,7 +14,7 @@ use crate::interval::{FOREVER, Interval, Period, total_length, within};
 use crate::outages::{Service, ServiceOutage};
 use crate::waits::WaitPeriod;
 
-/// What a broker must do for a wait to end.
+/// The work that a broker must do for a wait to end.
 #[derive(Clone, Copy)]
 enum Task {
     /// Lead the partition, or be available for an election.

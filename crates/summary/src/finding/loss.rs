@@ -118,7 +118,7 @@ pub enum Succession {
     Stalled,
 }
 
-/// What kept a lost record from being committed.
+/// The condition that kept a lost record from being committed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum CommitObstacle {
     /// The ISR was below this effective `min.insync.replicas`.

@@ -3,7 +3,7 @@
 use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis, Offset};
 use highwater_core::sim::RejectedMarker;
 
-/// What is unfinished at the end of a run, or went as planned.
+/// A note on something that is unfinished at the end of a run, or went as planned.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum NoteFinding {
     /// The script forces the order of events, so its durations are arbitrary.

@@ -1,4 +1,4 @@
-//! What became of a run's records.
+//! The outcome of a run's records.
 
 use std::ops::Range;
 
@@ -11,7 +11,7 @@ use crate::answer::Data;
 /// Which records survived or were lost.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum OutcomeFinding {
-    /// What happened to the records, such as duplication. Never [`Data::Lost`], which
+    /// The outcome for the records, such as duplication. Never [`Data::Lost`], which
     /// [`OutcomeFinding::Lost`] and its siblings cover.
     Data(Data),
     /// All acknowledged records are in the log; this is their count.

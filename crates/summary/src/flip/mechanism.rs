@@ -44,7 +44,7 @@ pub enum Mechanism {
     PassedOverCrashed(BrokerId),
 }
 
-/// What a producer did about records that got no ack.
+/// A producer's reaction to records that got no ack.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Recourse {
     Retried,

@@ -15,7 +15,7 @@ pub enum Fault {
     ControllerDown,
 }
 
-/// What a step did to a broker, or to its link to another node.
+/// The effect of a step on a broker, or on its link to another node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FaultKind {
     Crash,

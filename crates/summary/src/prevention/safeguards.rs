@@ -122,9 +122,9 @@ fn delivery_timeout(script: &Script, timeout: Millis) -> Option<SettingsChange> 
         .then(|| SettingsChange::of(DELIVERY_TIMEOUT, timeout.0))
 }
 
-/// What a change from `before` to `after` also needs, so that Kafka rejects no further combination
-/// of settings: nothing, or what the producer enforces since Kafka 4.0, which is an in-flight limit
-/// and a delivery timeout that covers `linger.ms`. `None` if that is not enough.
+/// The settings that a change from `before` to `after` also needs, so that Kafka rejects no further
+/// combination: none, or those that the producer enforces since Kafka 4.0, which are an in-flight
+/// limit and a delivery timeout that covers `linger.ms`. `None` if that is not enough.
 pub fn required_for_startup(before: &Script, after: &Script) -> Option<SettingsChange> {
     let known = invalid_configs(before.scenario(), Client::Java);
     let is_accepted = |change: &SettingsChange| {

@@ -50,7 +50,7 @@ fn explain_loss(pair: Pair<'_>) -> Option<Mechanism> {
         .then_some(Mechanism::WaitsForAck(recourse))
 }
 
-/// What the producer of `strict` has done about `records`. Those that queued behind a retry count
+/// The reaction of the producer of `strict` to `records`. Those that queued behind a retry count
 /// as part of it.
 fn recourse(strict: &KnownRun<'_>, records: &[&RecordVerdict]) -> Option<Recourse> {
     let completed = |record: &RecordVerdict| {
