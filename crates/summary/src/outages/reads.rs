@@ -103,12 +103,8 @@ fn blocked_consumer_intervals(facts: Facts<'_>) -> Vec<Interval> {
         })
         .collect();
     let replaced = facts.index.spans(|status| {
-        Some(
-            status
-                .replaced
-                .minus(&status.down)
-                .minus(&status.registering),
-        )
+        let running = status.replaced.minus(&status.down);
+        Some(running.minus(&status.registering)).filter(|it| !it.is_empty())
     });
 
     let mut waits = Vec::new();
