@@ -103,7 +103,7 @@ pub fn explain_losses(facts: Facts<'_>, lost: &[u64]) -> Vec<LossFinding> {
     if let Some((takeover, records)) = first_takeover {
         causes.extend(takeover.passed_over(facts, &losses.holdings, records));
     } else {
-        let passed_over = |group: &LossGroup<'_>| {
+        let passed_over = |group: &LossGroup| {
             let next = group.successor()?;
             next.passed_over(facts, &losses.holdings, &group.records)
         };
@@ -138,7 +138,6 @@ pub fn explain_each_loss(facts: Facts<'_>, all: &losses::Losses) -> Vec<LossCaus
             let events = records.iter().filter_map(|record| all.event_of(*record));
             let part = LossGroup {
                 cause: group.cause,
-                first: facts.record(records[0]),
                 records: records.to_vec(),
             };
             explained.push(LossCauses {
@@ -162,13 +161,12 @@ pub fn explain_each_loss(facts: Facts<'_>, all: &losses::Losses) -> Vec<LossCaus
 }
 
 /// Records that were lost for the same reason.
-struct LossGroup<'a> {
+struct LossGroup {
     cause: LossCause,
-    first: &'a RecordVerdict,
     records: Records,
 }
 
-impl LossGroup<'_> {
+impl LossGroup {
     /// The takeover that dropped the records, if they were uncommitted.
     fn successor(&self) -> Option<Takeover> {
         match self.cause {
@@ -209,16 +207,14 @@ impl<'a> Losses<'a> {
         }
     }
 
-    fn group_by_cause(&self, lost: &[u64]) -> Vec<LossGroup<'a>> {
-        let mut groups: Vec<LossGroup<'a>> = Vec::new();
+    fn group_by_cause(&self, lost: &[u64]) -> Vec<LossGroup> {
+        let mut groups: Vec<LossGroup> = Vec::new();
         for &number in lost {
-            let record = self.facts.record(number);
-            let cause = self.cause_of(record);
+            let cause = self.cause_of(self.facts.record(number));
             match groups.iter_mut().find(|group| group.cause == cause) {
                 Some(group) => group.records.push(number),
                 None => groups.push(LossGroup {
                     cause,
-                    first: record,
                     records: vec![number],
                 }),
             }
@@ -300,14 +296,15 @@ impl<'a> Losses<'a> {
     }
 
     /// Returns at least one finding.
-    fn describe(&self, group: &LossGroup<'_>) -> Vec<LossFinding> {
+    fn describe(&self, group: &LossGroup) -> Vec<LossFinding> {
         let records = group.records.clone();
+        let first = self.facts.record(records[0]);
         let finding = match group.cause {
             LossCause::MistakenForRetry => LossFinding::MistakenForRetry(records),
             LossCause::NotAppended(Some(why)) => LossFinding::UnconfirmedRejected(records, why),
             LossCause::NotAppended(None) => LossFinding::UnconfirmedNotAppended {
                 records,
-                at: group.first.sent.at,
+                at: first.sent.at,
             },
             LossCause::SentToSilentBroker(broker) => {
                 LossFinding::SentToSilentBroker { broker, records }
@@ -333,15 +330,14 @@ impl<'a> Losses<'a> {
                     .filter(|(_, how)| *how != Succession::Failover),
                 hold: self.obstacle(group, Some(next)),
             },
-            LossCause::NoElectableCopy if let Some(found) = self.destruction(group.first) => found,
+            LossCause::NoElectableCopy if let Some(found) = self.destruction(first) => found,
             LossCause::NoElectableCopy => LossFinding::NoElectableCopy {
                 records,
-                wiped: self.wiped_holder(group.first.record),
+                wiped: self.wiped_holder(first.record),
                 hold: self.obstacle(group, None),
             },
             LossCause::Takeover(takeover) => {
-                let append = group
-                    .first
+                let append = first
                     .appended
                     .iter()
                     .rfind(|append| append.since.event < takeover.event)
@@ -353,12 +349,13 @@ impl<'a> Losses<'a> {
     }
 
     /// Why the group's records stayed uncommitted until `next` took over, or the run ended.
-    fn obstacle(&self, group: &LossGroup<'_>, next: Option<Takeover>) -> Option<CommitObstacle> {
+    fn obstacle(&self, group: &LossGroup, next: Option<Takeover>) -> Option<CommitObstacle> {
         let Facts { run, index, .. } = self.facts;
-        let since = self.last_held_by_leader(group.first)?;
+        let first = self.facts.record(group.records[0]);
+        let since = self.last_held_by_leader(first)?;
         let (end, successor) = match next {
             Some(next) => (next.event.0 as usize, next.leader),
-            None if group.first.committed.is_some() => return None,
+            None if first.committed.is_some() => return None,
             None => (run.events.len(), index.last().partition.isr.iter().next()?),
         };
         let events = &run.events[since.0 as usize..end];
