@@ -175,21 +175,6 @@ pub fn fields(body: &Body) -> Vec<Field> {
             field("offset (earliest)", response.earliest, Key::FieldEarliest),
             field("offset (latest)", response.latest, Key::FieldLatest),
         ],
-        other => controller_message_fields(other),
-    }
-}
-
-fn replica(replica: Option<BrokerId>) -> Field {
-    field_or_minus_one("replicaId", replica, Key::FieldReplicaId)
-}
-
-fn current_epoch(epoch: Option<LeaderEpoch>) -> Field {
-    field_or_minus_one("currentLeaderEpoch", epoch, Key::FieldCurrentLeaderEpoch)
-}
-
-/// Lists the fields of a message between a broker and the controller.
-fn controller_message_fields(body: &Body) -> Vec<Field> {
-    match body {
         Body::AlterPartitionRequest(request) => {
             let members = request
                 .isr
@@ -254,12 +239,6 @@ fn controller_message_fields(body: &Body) -> Vec<Field> {
                 Key::FieldMinIsr,
             ),
         ],
-        other => registration_or_heartbeat_fields(other),
-    }
-}
-
-fn registration_or_heartbeat_fields(body: &Body) -> Vec<Field> {
-    match body {
         Body::RegistrationRequest(request) => vec![
             field("brokerId", request.broker, Key::FieldBrokerId),
             field(
@@ -305,8 +284,16 @@ fn registration_or_heartbeat_fields(body: &Body) -> Vec<Field> {
                 Key::FieldShouldShutDown,
             ),
         ],
-        _ => Vec::new(),
+        Body::Disconnected => Vec::new(),
     }
+}
+
+fn replica(replica: Option<BrokerId>) -> Field {
+    field_or_minus_one("replicaId", replica, Key::FieldReplicaId)
+}
+
+fn current_epoch(epoch: Option<LeaderEpoch>) -> Field {
+    field_or_minus_one("currentLeaderEpoch", epoch, Key::FieldCurrentLeaderEpoch)
 }
 
 fn fetch_request_fields(request: &FetchRequest) -> Vec<Field> {
