@@ -6,7 +6,6 @@ use highwater_core::scenario::Script;
 use highwater_core::sim::compare::{Comparison, compare};
 use highwater_summary::trial::SettingsChange;
 
-use super::run_cache::RunCache;
 use super::run_result::RunResult;
 use crate::toggle::Toggle;
 
@@ -29,15 +28,6 @@ impl ComparedRun {
     /// ignored.
     pub(super) fn script_with_overrides(a: &Script, overrides: &SettingsChange) -> Script {
         overrides.clone().apply_valid(a).0
-    }
-
-    pub(super) fn of(
-        result: &RunResult,
-        overrides: Arc<SettingsChange>,
-        cache: &mut RunCache,
-    ) -> ComparedRun {
-        let script = ComparedRun::script_with_overrides(&result.script, &overrides);
-        ComparedRun::new(result, cache.get_or_run(&script), overrides)
     }
 
     pub(super) fn new(

@@ -17,18 +17,15 @@ use super::naming;
 use super::run_result::RunResult;
 use super::state::{CommandError, Session};
 use crate::link::published;
-use crate::toggle::Toggle;
+use crate::puzzle::toggle_values;
 
 pub use super::compared_run::ComparedRun;
 
-/// Returns the name and value of each [`Toggle`] setting, in script syntax.
+/// Returns the name and value of each of the four toggles, in script syntax.
 pub fn toggles_as_overrides(toggles: Toggles) -> SettingsChange {
     let mut settings = Settings::default();
     toggles.apply(&mut settings);
-    let toggles = Toggle::ALL.into_iter();
-    toggles
-        .map(|toggle| (toggle.name(), toggle.value(&settings)))
-        .collect()
+    toggle_values(&settings)
 }
 
 /// Finds the event in `result` that explains a difference between runs A and B. This is usually the
@@ -137,8 +134,11 @@ impl Session {
 
     /// Reruns B with these overriding settings. `None` ends the comparison.
     pub(super) fn set_compared(&mut self, overrides: Option<Arc<SettingsChange>>) {
-        let compared = |overrides| ComparedRun::of(&self.result, overrides, &mut self.cache);
-        self.compared = overrides.map(compared).map(Arc::new);
+        self.compared = overrides.map(|overrides| {
+            let script = ComparedRun::script_with_overrides(&self.result.script, &overrides);
+            let b = self.cache.get_or_run(&script);
+            Arc::new(ComparedRun::new(&self.result, b, overrides))
+        });
         self.rebuild_clock();
         if self.shows_story() {
             self.reset_playhead_unless_placed();
