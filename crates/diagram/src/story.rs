@@ -46,7 +46,7 @@ pub use columns::ColumnWidths;
 pub use consequences::describe_consequences;
 pub use highwater_summary::scenes::Role;
 pub use live::scene_so_far;
-pub use sentence::{SceneSentence, describe_main_consequence};
+pub use sentence::{SceneSentence, describe_main_consequence, with_full_stops};
 pub use title::scene_title;
 
 /// A run and the analyses that its Story view is built from.

@@ -56,7 +56,8 @@ impl SceneSentence {
     }
 }
 
-fn with_full_stops(text: &Text, parts: &[&str]) -> String {
+/// Joins the `parts` that are not empty, each as a sentence.
+pub fn with_full_stops(text: &Text, parts: &[&str]) -> String {
     let mut sentences = Vec::new();
     for &sentence in parts.iter().filter(|part| !part.is_empty()) {
         sentences.push(say!(text, FullStop, sentence));

@@ -36,10 +36,8 @@ impl Present<'_> {
         let loss = (!lost.is_empty())
             .then(|| say!(text, LiveRecordsLost, records = Arg::RecordList(&lost)));
 
-        let parts = [self.title()?, effects, loss.unwrap_or_default()]
-            .into_iter()
-            .filter(|part| !part.is_empty());
-        Some(text.sentences(parts.map(|sentence| say!(text, FullStop, sentence))))
+        let parts = [&*self.title()?, &effects, &loss.unwrap_or_default()];
+        Some(story::with_full_stops(text, &parts))
     }
 
     pub fn scene(self) -> Option<Scene> {
