@@ -16,6 +16,7 @@ use highwater_core::kafka::ids::{EventId, Millis};
 use highwater_core::scenario::{Action, Script};
 use highwater_core::sim::{Instant, Run, Verdict};
 
+pub use builder::is_wait_step;
 pub use causes::deciding_event;
 
 use crate::index::{PartitionChange, RunIndex};

@@ -5,6 +5,7 @@ use highwater_core::kafka::ids::{BrokerId, Millis};
 use highwater_core::scenario::Action;
 use highwater_i18n::step::describe_action;
 use highwater_i18n::{Text, say};
+use highwater_summary::scenes::is_wait_step;
 
 use super::Charts;
 use crate::view::Source;
@@ -68,12 +69,7 @@ fn describe(action: &Action, text: &Text) -> Option<(Option<BrokerId>, String)> 
             (broker, say!(text, UpcomingReconnect))
         }
 
-        Action::AwaitFenced(_)
-        | Action::AwaitUnfenced(_)
-        | Action::AwaitIsr(_)
-        | Action::AwaitAck(_)
-        | Action::Wait(_)
-        | Action::Check => return None,
+        _ if is_wait_step(action) => return None,
         _ => return Some((None, describe_action(text, action, None))),
     };
     Some((Some(broker), label))

@@ -5,6 +5,7 @@ use highwater_core::kafka::event::{Event, EventKind, Incident};
 use highwater_core::kafka::settings::Isolation;
 use highwater_core::scenario::Action;
 use highwater_core::scenario::value::StepOutcome;
+use highwater_summary::scenes::is_wait_step;
 
 use super::{Lane, Mark, MarkKind, Timeline, VisibleRun};
 
@@ -51,13 +52,7 @@ fn lane_of(event: &Event, visible_run: &VisibleRun<'_>) -> Option<Lane> {
                         || produce.lose_response
                         || visible_run.run.steps.get(*step as usize)?.outcome != StepOutcome::Done
                 }
-                Action::AwaitFenced(_)
-                | Action::AwaitUnfenced(_)
-                | Action::AwaitIsr(_)
-                | Action::AwaitAck(_)
-                | Action::Wait(_)
-                | Action::Check => false,
-                _ => true,
+                action => !is_wait_step(action),
             };
             shown.then_some(Lane::Story)
         }

@@ -61,7 +61,7 @@ pub fn build_scenes(
 }
 
 /// Whether a step only lets time pass.
-pub(super) fn is_wait_step(action: &Action) -> bool {
+pub fn is_wait_step(action: &Action) -> bool {
     matches!(
         action,
         Action::AwaitFenced(_)

@@ -13,6 +13,7 @@ use highwater_core::scenario::value::{Action, StepOutcome};
 use highwater_core::sim::{Instant, Run};
 use highwater_diagram::cluster::Flight;
 use highwater_summary::scenes::has_steady_traffic;
+use highwater_summary::scenes::is_wait_step;
 use highwater_summary::{Prominence, RunIndex};
 
 use super::pace::is_turning_point;
@@ -219,13 +220,8 @@ fn script_step_weight(run: &Run, index: usize) -> Option<Weight> {
     if matches!(run.steps.get(index)?.outcome, StepOutcome::Impossible(_)) {
         return Some(Weight::Major);
     }
-    match run.scenario.steps.get(index)?.action {
-        Action::AwaitFenced(_)
-        | Action::AwaitUnfenced(_)
-        | Action::AwaitIsr(_)
-        | Action::AwaitAck(_)
-        | Action::Wait(_)
-        | Action::Check => None,
+    match &run.scenario.steps.get(index)?.action {
+        action if is_wait_step(action) => None,
         // Rank these script steps low, so that the caption describes the step's effect instead of
         // the step itself.
         Action::Produce(_)
