@@ -14,7 +14,7 @@ use crate::view::Source;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LagTrack {
-    /// What the leader's HW does.
+    /// The states of the leader's HW.
     pub hw: Ribbon,
     pub followers: Vec<Follower>,
     /// The labelled areas, the most harmful first.
@@ -164,11 +164,11 @@ impl LagTrack {
         let usual = lags.min_by_key(|(_, periods)| periods.first().copied());
 
         let most_usual = usual.as_ref().map_or(1, |(lag, _)| *lag) + 1;
-        let is_flat = |&(from, to): &Times| {
+        let is_flat = |times: &Times| {
             let mut followers = self.followers.iter();
             followers.all(|Follower { lags, .. }| {
-                let mut values = lags.hw.during(from, to).chain(lags.leo.during(from, to));
-                values.all(|lag| lag <= most_usual)
+                let mut values = lags.hw.during(*times).chain(lags.leo.during(*times));
+                values.all(|(_, lag)| lag <= most_usual)
             })
         };
         let is_stuck = |it: &Segment| matches!(&it.state, State::Hw(state, _) if state.is_stuck());
@@ -272,7 +272,7 @@ impl Follower {
             let lags = totals.filter(|&(lag, time)| lag > 0 && time > 0);
             lags.max_by_key(|(_, time)| *time).map(|(lag, _)| lag)
         })?;
-        periods.retain(|&(from, to)| hw.during(from, to).any(|lag| lag == usual));
+        periods.retain(|times| hw.during(*times).any(|(_, lag)| lag == usual));
         Some((usual, periods))
     }
 }

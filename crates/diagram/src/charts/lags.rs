@@ -24,11 +24,11 @@ impl Lag {
         self.0[..count].last().map_or(0, |(_, value)| *value)
     }
 
-    /// The values from `from` until just before `to`.
-    pub(super) fn during(&self, from: Millis, to: Millis) -> impl Iterator<Item = u64> {
+    /// The value at the start of a period, and its changes before the end.
+    pub(super) fn during(&self, (from, to): Times) -> impl Iterator<Item = (Millis, u64)> {
         let later = &self.0[self.0.partition_point(|(at, _)| *at <= from)..];
-        let inside = later.iter().take_while(move |(at, _)| *at < to);
-        inside.map(|(_, value)| *value).chain([self.at(from)])
+        let inside = later.iter().copied().take_while(move |(at, _)| *at < to);
+        [(from, self.at(from))].into_iter().chain(inside)
     }
 
     /// The ms for which the lag has each value within `periods`. The last one holds until `end`.
@@ -121,7 +121,7 @@ impl Lag {
 
             if value > around.max(1)
                 && to.since(from) < LONG_WAIT
-                && leo.during(from, to).any(|lag| lag == 0)
+                && leo.during((from, to)).any(|(_, lag)| lag == 0)
             {
                 self.0[index].1 = around;
             }

@@ -9,10 +9,10 @@ use super::outline::Outline;
 use super::ribbons::colour_of;
 use super::text::Style;
 use super::{ChartWriter, INDENT, length};
+use crate::charts::Tracks;
 use crate::charts::drawing::TrackArea;
 use crate::charts::lag_track::{Backlog, Follower, Harm, LagNote};
 use crate::charts::periods::Times;
-use crate::charts::{Lag, Tracks};
 use crate::svg::{Tenths, px};
 
 /// The distance between the HW's ribbon and the top of the scale.
@@ -108,7 +108,7 @@ impl<'a> ChartWriter<'a> {
             for harm in [Harm::None, Harm::InIsr, Harm::Lost] {
                 let own = follower.areas.iter().filter(|(_, own)| *own == harm);
                 let outlines = own.map(|(times, _)| {
-                    let changes = changes_in(&follower.lags.leo, *times);
+                    let changes = follower.lags.leo.during(*times);
                     self.outline(changes.map(|(at, lag)| (at, scale.y(lag))), *times)
                 });
                 let outlines: Vec<Outline> = outlines.collect();
@@ -196,14 +196,6 @@ impl<'a> ChartWriter<'a> {
         }
         place.is_some()
     }
-}
-
-/// The value of `lag` at the start of a period, and its changes in it.
-fn changes_in(lag: &Lag, (from, to): Times) -> impl Iterator<Item = (Millis, u64)> {
-    let all = lag.changes();
-    let later = all[all.partition_point(|(at, _)| *at <= from)..].iter();
-    let inside = later.copied().take_while(move |(at, _)| *at < to);
-    [(from, lag.at(from))].into_iter().chain(inside)
 }
 
 /// The y of a follower's line over time. It lies above each `earlier` one that has its value.
