@@ -59,7 +59,7 @@ impl IncidentKind {
 
 /// A horizontal bar on the time axis, with a label such as "no leader for 9 s". The bar has one
 /// piece for each of `intervals`, which are in time order.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct LabelledBar {
     pub label: String,
     pub class: &'static str,
@@ -212,13 +212,6 @@ impl IncidentGroups {
             }),
         }
     }
-
-    fn incidents(&self, text: &Text) -> Vec<LabelledBar> {
-        self.0
-            .iter()
-            .flat_map(|group| group.incidents(text))
-            .collect()
-    }
 }
 
 /// Returns the labelled bars of the faults, outages, shutdowns, ISR changes and duplicates between
@@ -280,7 +273,7 @@ pub(super) fn incident_bars(
         }
     }
 
-    groups.incidents(text)
+    groups.0.iter().flat_map(|it| it.incidents(text)).collect()
 }
 
 /// "leader down" or "leader silent", for an outage in which the controller has listed a leader at

@@ -144,9 +144,6 @@ fn or_placeholder(
         } else {
             label
         },
-        class: "",
-        intervals: Vec::new(),
-        labelled: 0,
-        is_open: false,
+        ..LabelledBar::default()
     }]
 }

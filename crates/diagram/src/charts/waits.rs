@@ -33,25 +33,17 @@ impl Wait {
     pub fn of(send: &SendLatency, service: Service, source: &Source<'_>, form: Form) -> Wait {
         let is_ack = service == Service::Writes;
         let latency = if is_ack { send.ack } else { send.readable };
-        let why = match latency {
-            Ok(length) => {
-                return Wait {
-                    length: Some(length),
-                    failure: None,
-                };
-            }
-            Err(why) => why,
-        };
+        let until = |end: Millis| end.since(send.at);
 
-        let end = match why {
-            NoLatency::Pending => Some(form.now(source)),
-            NoLatency::NotRequested => None,
-            NoLatency::NeverReadable => send.discarded,
-            _ => send.ended_without_ack,
-        };
         Wait {
-            length: end.map(|end| end.since(send.at)),
-            failure: Some(why),
+            length: match latency {
+                Ok(length) => Some(length),
+                Err(NoLatency::Pending) => Some(until(form.now(source))),
+                Err(NoLatency::NotRequested) => None,
+                Err(NoLatency::NeverReadable) => send.discarded.map(until),
+                Err(_) => send.ended_without_ack.map(until),
+            },
+            failure: latency.err(),
         }
     }
 
