@@ -93,12 +93,7 @@ impl ProduceCall {
             timeline.marks[*index].repeat(event.at);
         } else {
             self.retried.push((outcome, timeline.marks.len()));
-            timeline.marks.push(Mark::from_event(
-                Lane::Producer,
-                event,
-                MarkKind::Retried(outcome),
-                Some(self.records),
-            ));
+            self.add_mark(timeline, event, MarkKind::Retried(outcome));
         }
     }
 
@@ -130,12 +125,12 @@ impl ProduceCall {
         self.ended_without_ack = self.ack.is_err().then_some(event.at);
 
         timeline.spans[self.span].end = Some(event.at);
-        timeline.marks.push(Mark::from_event(
-            Lane::Producer,
-            event,
-            kind,
-            Some(self.records),
-        ));
+        self.add_mark(timeline, event, kind);
+    }
+
+    fn add_mark(&self, timeline: &mut Timeline, event: &Event, kind: MarkKind) {
+        let mark = Mark::from_event(Lane::Producer, event, kind, Some(self.records));
+        timeline.marks.push(mark);
     }
 }
 

@@ -45,22 +45,12 @@ pub(super) fn add_replica_lanes(timeline: &mut Timeline, visible_run: &VisibleRu
     update_faults(&mut replicas, status);
 
     // The initial state's spans begin at time 0, even if no event happens then.
-    if visible_run
-        .events
-        .first()
-        .is_none_or(|event| event.at > Millis(0))
-    {
-        update_spans(
-            &replicas,
-            status,
-            timeline,
-            &mut open,
-            &mut last_leader_hw,
-            &[],
-        );
-    }
+    let first_event = visible_run.events.first();
+    let starts_quietly = first_event.is_none_or(|event| event.at > Millis(0));
+    let quiet_start: Option<&[Event]> = starts_quietly.then_some(&[]);
+    let milliseconds = visible_run.events.chunk_by(|a, b| a.at == b.at);
 
-    for events in visible_run.events.chunk_by(|a, b| a.at == b.at) {
+    for events in quiet_start.into_iter().chain(milliseconds) {
         for event in events {
             let broker = affected_broker(&event.kind);
             if let Some(replica) = replicas.iter_mut().find(|r| Some(r.id) == broker) {
@@ -69,8 +59,8 @@ pub(super) fn add_replica_lanes(timeline: &mut Timeline, visible_run: &VisibleRu
             }
         }
 
-        let last = &events[events.len() - 1];
-        let latest = visible_run.index.status_after_events(last.id.0 + 1);
+        let event_count = events.last().map_or(0, |last| last.id.0 + 1);
+        let latest = visible_run.index.status_after_events(event_count);
         if !std::ptr::eq(latest, status) {
             status = latest;
             update_faults(&mut replicas, status);
