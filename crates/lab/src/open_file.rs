@@ -44,13 +44,12 @@ impl OpenError {
             OpenError::TooLarge { max } => say!(text, FileTooLong, name, max = *max),
             OpenError::Unreadable => say!(text, FileUnreadable, name),
             OpenError::PlainPicture => say!(text, PictureWithoutView, name),
-            OpenError::Invalid(errors) => {
-                let reasons = errors
-                    .iter()
-                    .take(MAX_REPORTED_ERRORS)
-                    .map(|error| mistake(text, error));
-                say!(text, FileInvalid, name, reason = text.sentences(reasons))
-            }
+            OpenError::Invalid(errors) => say!(
+                text,
+                FileInvalid,
+                name,
+                reason = describe_errors(text, errors)
+            ),
         }
     }
 }
@@ -137,15 +136,13 @@ pub fn warning(text: &Text, content: &str) -> Option<String> {
         return None;
     }
 
-    let reasons = duplicates
-        .iter()
-        .take(MAX_REPORTED_ERRORS)
-        .map(|error| mistake(text, error));
-    Some(say!(
-        text,
-        FileRepeatsSetting,
-        reason = text.sentences(reasons)
-    ))
+    let reason = describe_errors(text, &duplicates);
+    Some(say!(text, FileRepeatsSetting, reason))
+}
+
+fn describe_errors(text: &Text, errors: &[ScriptError]) -> String {
+    let reported = errors.iter().take(MAX_REPORTED_ERRORS);
+    text.sentences(reported.map(|error| mistake(text, error)))
 }
 
 /// Returns the command that opens the content, or an error if any part of it is invalid.
