@@ -5,7 +5,7 @@ use std::sync::Arc;
 use highwater_core::kafka::ids::Millis;
 use highwater_core::kafka::map::Set;
 use highwater_core::scenario::value::Scenario;
-use highwater_core::scenario::{Script, normalize};
+use highwater_core::scenario::{Script, names, normalize};
 use highwater_core::sim::Instant;
 use highwater_summary::trial::SettingsChange;
 
@@ -36,10 +36,12 @@ impl Session {
             }
             Command::ChangeSettings(change) => self.change_settings(&change),
             Command::ChangeSettingsAndSteps(change) => self.change_settings_and_steps(&change),
-            Command::SetClient(client) => self.set_client(client),
             Command::EditText(text) => self.edit_text(&text),
             Command::New => self.new_cluster(),
-            Command::Act(_) | Command::ActOnZone(_) | Command::KeepSending(_)
+            Command::Act(_)
+            | Command::ActOnZone(_)
+            | Command::KeepSending(_)
+            | Command::SetClient(_)
                 if !self.errors.is_empty() =>
             {
                 self.error = Some(CommandError::InvalidScript);
@@ -47,6 +49,9 @@ impl Session {
             Command::Act(action) => self.act(action),
             Command::ActOnZone(action) => self.act_on_zone(action),
             Command::KeepSending(is_on) => self.keep_sending(is_on),
+            Command::SetClient(client) => {
+                self.change_settings(&SettingsChange::of(names::CLIENT, client.id()))
+            }
             Command::FinishTyping => self.history.is_typing = false,
             Command::Undo => self.undo(),
             Command::Redo => self.redo(),

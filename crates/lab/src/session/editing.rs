@@ -10,8 +10,7 @@ mod statements;
 
 use std::sync::Arc;
 
-use highwater_core::clients::Client;
-use highwater_core::scenario::{Script, names};
+use highwater_core::scenario::Script;
 use highwater_core::sim::Instant;
 use highwater_summary::trial::{InvalidSetting, SettingsChange, config_steps};
 
@@ -134,14 +133,6 @@ impl Session {
             scenes.all()[index].end
         };
         self.playhead = self.clamp_to_playback_range(target);
-    }
-
-    pub(super) fn set_client(&mut self, client: Client) {
-        if !self.errors.is_empty() {
-            self.error = Some(CommandError::InvalidScript);
-            return;
-        }
-        self.change_settings(&SettingsChange::of(names::CLIENT, client.id()));
     }
 
     pub(super) fn edit_text(&mut self, text: &str) {
