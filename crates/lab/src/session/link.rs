@@ -14,16 +14,26 @@ use highwater_core::sim::Instant;
 use super::editing::comments::without_comments;
 use super::editing::{lines, rewrite};
 use super::library;
-use super::link_script::{
-    library_entry_of, required_overrides, resolve_script, split_off_settings,
-};
+use super::link_script::{required_overrides, resolve_script, split_off_settings};
 use super::state::{Origin, Session};
 use crate::link::{self, Content, Link, Playhead, Tab, View, published};
 use highwater_diagram::clock::Segment;
 use highwater_diagram::view::TimelineView;
 
-pub use super::origin::Opened;
 pub use crate::link::{LONGEST, LinkError};
+
+/// The result of opening a link.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Opened {
+    /// The link as it was given.
+    pub original: String,
+    /// One error for each invalid parameter of the link.
+    pub mistakes: Vec<LinkError>,
+    /// Whether none of the link was applied, so that the previous run is still open.
+    pub is_refused: bool,
+    /// The id of the recording that the link names, if it still has to be fetched.
+    wanted: Option<String>,
+}
 
 impl Session {
     /// Opens a link with an empty undo history.
@@ -240,8 +250,11 @@ impl Session {
 
     fn open_content(&mut self, read: &mut Link) {
         let text = resolve_script(read);
-        let entry = library_entry_of(&read.view.content).unwrap_or(library::default_entry());
-        let origin = Origin::Library(entry.id);
+        let entry = match &read.view.content {
+            Content::Library(id) => library::find(id),
+            Content::Recording(_) | Content::Script(_) => None,
+        };
+        let origin = Origin::Library(entry.unwrap_or(library::default_entry()).id);
         if *self.text != *text || self.origin != origin {
             self.open_text(text);
             self.origin = origin;

@@ -11,13 +11,6 @@ use super::library::{self, LibraryEntry};
 use crate::link::published::{self, changed_defaults};
 use crate::link::{Content, Link};
 
-pub(super) fn library_entry_of(content: &Content) -> Option<&'static LibraryEntry> {
-    match content {
-        Content::Library(id) => library::find(id),
-        Content::Recording(_) | Content::Script(_) => None,
-    }
-}
-
 /// Returns the script that a link opens, with the link's settings applied. Invalid settings are
 /// reported and removed from `read`. An unknown scenario is reported and replaced by the default.
 pub(super) fn resolve_script(read: &mut Link) -> String {

@@ -14,12 +14,12 @@ use super::compared_run::ComparedRun;
 use super::editing::history::{History, UndoPoint};
 use super::flip::BeforeFlip;
 use super::library;
+use super::link::Opened;
 use super::matrix::Matrix;
-use super::origin::Opened;
 use super::playback::player::{Player, Window};
-use super::prompt::Prompt;
 use super::run_cache::RunCache;
 use super::run_result::RunResult;
+use super::widget::Prompt;
 use crate::link::Tab;
 use crate::recording::Recording;
 use highwater_diagram::clock::Clock;
@@ -27,7 +27,14 @@ use highwater_diagram::view::TimelineView;
 use highwater_i18n::mistake::{expected, mistake, with_suggestion};
 use highwater_i18n::{Text, say};
 
-pub use super::origin::Origin;
+/// The built-in scenario or recording that was opened last. Edits of the script do not change it.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Origin {
+    /// A library scenario, by its id.
+    Library(&'static str),
+    /// A recording of a real cluster.
+    Recording(Arc<Recording>),
+}
 
 /// Why a command was rejected. The session keeps the error until the next edit, undo or redo, or
 /// until the user closes it.

@@ -11,6 +11,7 @@ use highwater_diagram::messages::Retries;
 use highwater_diagram::part::{FigurePart, PartView};
 use highwater_diagram::style::Theme;
 use highwater_diagram::view::TimelineView;
+use highwater_i18n::Text;
 use highwater_summary::answer::Data;
 use highwater_summary::scenes::FetchRows;
 
@@ -25,9 +26,27 @@ use crate::question;
 use highwater_diagram::svg::Tenths;
 
 pub use super::playback::player::Window;
-pub use super::prompt::Prompt;
 pub use crate::link::widget::WidgetOptions;
 pub use missing_run::missing_run_messages;
+
+/// A question that the reader answers before seeing the outcome.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Prompt {
+    /// The outcome that the reader has to predict.
+    pub asks: widget::PredictionKind,
+    /// The author's own wording, or empty for the default.
+    custom: String,
+}
+
+impl Prompt {
+    /// Returns the question's text: the embedding author's own, or else the default.
+    pub fn wording(&self, text: &Text) -> String {
+        match self.custom.as_str() {
+            "" => question::default_prompt(self.asks, text),
+            custom => custom.to_owned(),
+        }
+    }
+}
 
 impl Session {
     /// Creates an embedded widget's session and options from the URL query of `embed.html`.

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use highwater_core::scenario::value::Scenario;
 use highwater_summary::trial::SettingsChange;
 
-use crate::session::origin::Origin;
+use crate::session::Origin;
 
 /// The state that undo restores.
 #[derive(Clone, Debug, PartialEq)]
