@@ -46,7 +46,7 @@ fn CurrentEvent(current: Memo<Option<EventId>>) -> impl IntoView {
     let lab = use_lab();
     let text = use_text();
     let current_b =
-        lab.select(|session| Some(session.compared()?.result.event_at(session.playhead())?.id));
+        lab.select(|session| Some(session.compared()?.result.moments.at(session.playhead())?.1));
     let in_b = move || {
         let result = lab.run_b.get()?.result.clone();
         let sentence = because(text, &result.run, result.event(current_b.get()?)?).text;

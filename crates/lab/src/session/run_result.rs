@@ -183,11 +183,6 @@ impl RunResult {
         self.event(id).map(|_| self.run.after(id))
     }
 
-    /// The last significant event at or before `instant`.
-    pub fn event_at(&self, instant: Instant) -> Option<&Event> {
-        self.event(self.moments.at(instant)?.1)
-    }
-
     /// The moment that the script's author marked with a `check` step: just after the last
     /// significant event before that step. `None` if there is no such event, or if the script has
     /// several `check` steps.

@@ -2,8 +2,8 @@
 
 use highwater_i18n::answer::{count_failed_sends, describe_delay};
 use highwater_i18n::say;
+use highwater_summary::Service;
 use highwater_summary::results::{Interruption, Results};
-use highwater_summary::{ClientDelay, Service};
 
 use super::{Present, Status};
 
@@ -29,16 +29,11 @@ impl Present<'_> {
         self.service(Service::Reads, results.reads, stopped)
     }
 
-    /// The duration of the current or last incident of `service`.
-    pub(super) fn delay(self, service: Service) -> Option<ClientDelay> {
-        self.result.summary.delays.at(service, self.instant.at)
-    }
-
     /// `stopped` is the client's word for a time without service.
     fn service(self, service: Service, interruption: Interruption, stopped: String) -> Status {
         let text = self.text;
         let now = self.instant.at;
-        let delay = self.delay(service);
+        let delay = self.result.summary.delays.at(service, now);
         let earlier = |it| say!(text, LiveEarlier, delay = describe_delay(text, it));
 
         match (interruption, self.history.longest_wait(service, now)) {
