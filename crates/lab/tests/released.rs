@@ -562,7 +562,7 @@ fn files_of_57cec148_open() {
     assert_only_run_a_loses(&open_saved_file("57cec148/comparison.svg"), 7..=12);
 }
 
-/// What a node's record row says at the playhead.
+/// The words of a node's record row at the playhead.
 fn row_sentence(session: &Session, node: Node) -> String {
     let result = session.result();
     let context = session.row_context(result, Parts::ALL).unwrap();

@@ -10,7 +10,7 @@ use super::Session;
 use super::present::Present;
 use crate::controls::{Button, Buttons};
 
-/// What to try next.
+/// A suggestion for the next step.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Hint {
     pub words: String,

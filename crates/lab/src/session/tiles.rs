@@ -6,7 +6,7 @@ use highwater_i18n::{Text, say};
 use super::present::Present;
 use super::{RunResult, Session};
 
-/// What one tile says.
+/// The words of one tile.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TileText {
     pub a: PartText,

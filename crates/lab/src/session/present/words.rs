@@ -137,8 +137,8 @@ impl Wording<'_> {
         }
     }
 
-    /// What will end the cause. The reason for a lack of leader says that itself, so this then says
-    /// why the running replicas do not end it.
+    /// Says what will end the cause. The reason for a lack of leader says that itself, so this then
+    /// says why the running replicas do not end it.
     fn ending(self, cause: &PresentCause) -> Option<String> {
         let text = self.text;
         if let WaitReason::NoCandidate {
@@ -241,7 +241,7 @@ impl Wording<'_> {
         }
     }
 
-    /// What is wrong with a broker, such as "is down".
+    /// Describes a broker's fault, such as "is down".
     pub fn state(self, broker: BrokerId) -> String {
         let one = [(slot::n, Arg::from(&1_usize))];
         self.text.fill(self.state_key(broker), &one)
