@@ -98,11 +98,6 @@ impl LineWriter<'_> {
     }
 
     pub(super) fn isr_shrink(self, leader: BrokerId, removed: &BrokerSet) -> Option<Decision> {
-        // Before KIP-16, the reason may be a number of records instead.
-        if self.rules().replica_lag_max_messages.is_some() {
-            return None;
-        }
-
         let caught_up = |follower| {
             self.cause()
                 .millis(Quantity::LastCaughtUp { leader, follower })
