@@ -38,7 +38,7 @@ fn claim_entry() {
     history::write(Some(FRONT_PAGE_STATE), None, false);
 }
 
-/// What an entry of the front page shows.
+/// The content of a history entry of the front page.
 #[derive(Clone, PartialEq)]
 struct Shown {
     toggles: SettingsChange,

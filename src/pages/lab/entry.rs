@@ -23,7 +23,7 @@ const UNWRITTEN_STORAGE_KEY: &str = "highwater.unwritten";
 /// Opens in place of a script that is gone, because another run could be mistaken for it.
 const NEW_CLUSTER_QUERY: &str = "?script=set_client=java&v=1";
 
-/// What a history entry shows.
+/// The content of a history entry.
 #[derive(Clone, PartialEq)]
 pub struct Entry {
     /// The query and fragment that reopen it, with the editor's whole text.

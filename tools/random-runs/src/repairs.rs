@@ -18,7 +18,7 @@ const RECOVERY_TIME: Millis = Millis(330_000);
 /// Enough for a send to give up on a silent broker, and to succeed at another.
 const PROBE_TIME: Millis = Millis(60_000);
 
-/// What the answer says that an election needs.
+/// The brokers that an election needs, according to the answer.
 #[derive(Default)]
 struct Election {
     all_of: BrokerSet,

@@ -50,7 +50,7 @@ impl Logs {
         *log = log.iter().filter_map(|batch| batch.up_to(end)).collect();
     }
 
-    /// What identifies the record at `offset`: its number if it was sent, and otherwise its epoch.
+    /// The identity of the record at `offset`: its number if it was sent, and otherwise its epoch.
     fn record(&self, broker: BrokerId, offset: Offset) -> Option<(Payload, Option<LeaderEpoch>)> {
         let mut batches = self.0.get(&broker)?.iter();
         let batch = batches.find(|it| (it.base..it.end()).contains(&offset))?;

@@ -14,7 +14,7 @@ use highwater_summary::{ClientDelay, LONG_WAIT, NOTICEABLE, Service};
 use super::Drawn;
 use crate::views::readable_at;
 
-/// What has happened so far to one record, or to a range of a `start` section's records.
+/// The history so far of one record, or of a range of a `start` section's records.
 struct Fate {
     records: u64,
     sent: Millis,
