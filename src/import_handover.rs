@@ -4,9 +4,8 @@
 use highwater_i18n::Locale;
 use leptos::prelude::location;
 
-use crate::browser::history;
-use crate::browser::root;
 use crate::browser::storage::{keep_in_tab, take_from_tab};
+use crate::browser::{history, root};
 use crate::route::Route;
 
 /// Holds Kafka text that was pasted, dropped or opened in the lab, until the "My cluster" page

@@ -7,8 +7,7 @@ use highwater_lab::question::{self as model, Mode, Response};
 use leptos::prelude::*;
 use leptos::{ev, html};
 
-use crate::browser::focus;
-use crate::browser::{IS_IN_BROWSER, scroll};
+use crate::browser::{IS_IN_BROWSER, focus, scroll};
 use crate::components::inline_code::inline;
 use crate::i18n::use_text;
 

@@ -18,8 +18,7 @@ use leptos::prelude::*;
 use leptos::{ev, html};
 
 use crate::browser::observe::on_window;
-use crate::browser::scroll;
-use crate::browser::worker;
+use crate::browser::{scroll, worker};
 use crate::components::job::{JobError, use_job};
 use crate::i18n::use_text;
 use crate::import_handover;

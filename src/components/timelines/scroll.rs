@@ -1,10 +1,11 @@
 //! Scrolls a diagram to one of its rows. Only [`reveal_in_host`] uses `scrollIntoView`, which also
 //! scrolls the page that embeds a widget.
 
-use crate::browser::scroll::bring_into_view;
 use leptos::html::Div;
 use leptos::prelude::*;
 use web_sys::DomRect;
+
+use crate::browser::scroll::bring_into_view;
 
 /// The height in px of the sticky headings, which may cover the top of the scrolling area.
 const HEADINGS_HEIGHT: f64 = 80.0;

@@ -27,16 +27,15 @@ pub fn write(site: &Site, locale: Locale, translations: &[Vec<GalleryFigure>]) -
         preview: None,
     };
     let example = format!("{SITE_ROOT}embed-examples/{}/", locale.folder());
-
     let figures = &translations[locale as usize];
 
     site.write_page(page, move || {
         let subjects = figures.chunk_by(|a, b| a.subject == b.subject);
         let groups = subjects.map(|group| tile_group(text, group)).collect_view();
         let sections = figures.iter().enumerate().map(|(index, figure)| {
-let queries: Vec<&str> = translations.iter().map(|all| &*all[index].query).collect();
-section(text, figure, index, &queries)
-});
+            let queries: Vec<&str> = translations.iter().map(|all| &*all[index].query).collect();
+            section(text, figure, index, &queries)
+        });
 
         view! {
             <main class="gallery" id="main">
