@@ -1,4 +1,4 @@
-//! `cargo xtask bench`. `docs/performance.md` describes the method.
+//! `cargo xtask bench`. `e2e/bench/README.md` describes the method.
 
 use std::path::{Path, PathBuf};
 
