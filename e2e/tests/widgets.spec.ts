@@ -2,6 +2,7 @@
 import type { FrameLocator, Locator } from "@playwright/test";
 import { expectAccessible } from "../helpers/axe";
 import { type Blog, expect, fits, height, post, send, test, toggle, verdict, widget } from "../helpers/blog";
+import { box } from "../helpers/lab";
 import { open, ready } from "../helpers/page";
 
 const LOSS = "?scenario=acknowledged-by-one&v=1";
@@ -104,9 +105,9 @@ test("attributes choose the diagrams, toggles, time range, theme and height", as
 
 test("a wide running figure has its legend below the consumer's line", async ({ page }) => {
   await open(page, "embed.html?script=at_0ms_traffic_every_500ms_for_40s&v=1&buttons=crash");
-  const consumer = await page.locator('[data-node="consumer"]').boundingBox();
-  const legend = await page.locator(".cl-key").boundingBox();
-  expect(legend!.y).toBeGreaterThanOrEqual(consumer!.y + consumer!.height - 1);
+  const consumer = await box(page.locator('[data-node="consumer"]'));
+  const legend = await box(page.locator(".cl-key"));
+  expect(legend.y).toBeGreaterThanOrEqual(consumer.y + consumer.height - 1);
 });
 
 test("a recording autoplays in the cluster view, in a sandbox, under a strict policy", async ({ page, site }) => {
