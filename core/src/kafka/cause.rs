@@ -34,7 +34,7 @@ pub struct Number {
 }
 
 impl Cause {
-    /// Creates a cause for `rule`. Unless [`Cause::by`] names a triggering event, the simulator
+    /// Creates a cause for `rule`. Unless [`Cause::after`] names a triggering event, the simulator
     /// uses the message or timer that it is handling.
     pub fn of(rule: Rule) -> Cause {
         Cause {
@@ -55,7 +55,7 @@ impl Cause {
         self
     }
 
-    /// Like [`Cause::by`], but keeps the current trigger if `trigger` is `None`.
+    /// Names the triggering event. `None` keeps the current one.
     pub fn after(mut self, trigger: Option<EventId>) -> Cause {
         self.trigger = trigger.or(self.trigger);
         self
