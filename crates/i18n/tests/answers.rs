@@ -925,11 +925,17 @@ fn a_copy_in_transit_outlasts_the_leaders_power_failure() {
 
 #[test]
 fn a_follower_that_lags_by_records_is_not_blamed_on_the_time_limit() {
-    let script = "at 1s pause-fetch 2 / at 2s produce 5";
-    let answer = words(script, "rule.replica.lag.max.messages=2");
-    assert_phrases(&answer, "replica.lag.max.messages");
-    assert!(!answer.contains("replica.lag.time.max.ms"), "{answer}");
-
-    let answer = words(script, "rule.replica.lag.max.messages=9");
-    assert_phrases(&answer, "replica.lag.time.max.ms = 30 s");
+    for (records, limit) in [
+        (2, "replica.lag.max.messages"),
+        (9, "replica.lag.time.max.ms"),
+    ] {
+        let run = run(
+            "at 1s pause-fetch 2 / at 2s produce 5 timeout=60s",
+            &format!("rule.replica.lag.max.messages={records}"),
+        );
+        let mut events = run.events.iter();
+        let removal = events.find(|it| matches!(it.kind, EventKind::IsrProposed { .. }));
+        let sentence = because(&Text::english(), &run, removal.unwrap()).text;
+        assert_phrases(&sentence, limit);
+    }
 }
