@@ -429,7 +429,8 @@ pub fn check_settings_named_as_cause(case: &Case) -> Result<u64, String> {
     };
     let times = |found: &SummarizedRun| {
         let answer = &found.summary.answer;
-        [answer.writes, answer.reads].map(|part| (part.longest_outage, part.longest_wait))
+        let parts = [answer.writes, answer.reads].map(|it| (it.longest_outage, it.longest_wait));
+        (parts, answer.read_pause)
     };
     let answer = &before.summary.answer;
     // Skip runs that end during an outage or a wait, because its length is unknown and so cannot be

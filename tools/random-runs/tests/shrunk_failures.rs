@@ -969,3 +969,71 @@ fn the_loss_of_initial_records_alone_has_a_cause() {
            broker 2 log=0:8 hw=1",
     );
 }
+
+#[test]
+fn reads_have_a_band_while_writes_are_stopped_between_sends() {
+    assert_passes(
+        check_live_screen,
+        "set min.insync.replicas=3
+         set broker.heartbeat.interval.ms=250
+         set broker.session.timeout.ms=1000
+         after 0ms traffic every 2s for 7.823s
+         after 2.246s wipe 2",
+    );
+}
+
+#[test]
+fn reads_have_a_band_for_a_wait_that_begins_as_the_run_ends() {
+    assert_passes(
+        check_tracks,
+        "set replicas=2,3,1
+         after 457ms kill-controller
+         after 0ms traffic every 20ms for 20ms
+         then power-loss 1 keep=0
+         after 4.448s produce 6 acks=0 id=p1",
+    );
+}
+
+#[test]
+fn healthy_followers_are_not_awaited_without_a_record() {
+    assert_passes(
+        check_flips,
+        "set kafka.version=3.9
+         set replicas=4,5,1,2,3
+         set request.timeout.ms=0
+         set producer.metadata=fresh
+         then catch-up 2
+         then retention 0
+         then power-loss 4 keep=0
+         after 2.717s produce 2 id=p1 producer=x
+         after 1ms hold-alter-partition 3
+         after 2.732s begin-transaction
+         after 0ms produce transactional",
+    );
+}
+
+#[test]
+fn a_back_off_may_decide_only_the_pause_of_reads() {
+    assert_passes(
+        check_settings_named_as_cause,
+        "set replicas=3,1,2
+         set retries=10
+         after 13ms produce 2 to=1 lose=response
+         after 0ms traffic every 250ms for 250ms",
+    );
+}
+
+#[test]
+fn a_fence_step_is_not_blamed_on_the_session_timeout() {
+    assert_passes(
+        check_settings_named_as_cause,
+        "set kafka.version=2.1
+         set broker.heartbeat.interval.ms=500
+         start leader=none epoch=4 partition-epoch=7 isr=1,3 elr=2
+           broker 2 log=0:3,1:4,4:4 hw=11
+           broker 3 log=0:3,1:4,4:4 hw=11
+           broker 1 log=0:3,1:4,4:4 hw=11
+         after 0ms traffic every 20ms for 20ms
+         then fence 2",
+    );
+}

@@ -276,8 +276,7 @@ pub fn session_before_election(facts: Facts<'_>, period: &WaitPeriod) -> Option<
         let mut replicas = change.before.replicas.iter();
         change.election.is_some()
             && period.second_half_contains(at)
-            && (change.expired_session().is_some()
-                || replicas.any(|id| waited_for_session(facts, &moment, *id)))
+            && replicas.any(|id| waited_for_session(facts, &moment, *id))
     });
     ends_with_session.then(|| session_timeout(facts, period))
 }

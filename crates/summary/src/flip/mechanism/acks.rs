@@ -102,9 +102,15 @@ fn explain_writes(pair: Pair<'_>, trouble: Trouble) -> Option<Mechanism> {
     }
     let waits = strict
         .iter()
-        .filter_map(|period| Some((period.length(), awaited_followers(&period.by)?)));
-    let (_, brokers) = waits.max_by_key(|(length, _)| *length)?;
-    Some(Mechanism::WaitsForFollowers(brokers.clone()))
+        .filter_map(|period| Some((period, awaited_followers(&period.by)?)));
+    let (longest, brokers) = waits.max_by_key(|(period, _)| period.length())?;
+
+    // Without a fault or a record, nothing has waited for them.
+    let run = pair.strict.run;
+    let status = run.summary.index.at(longest.middle());
+    let has_fault = brokers.iter().any(|id| status.fault_of(id).is_some());
+    let has_record = run.verdict.records.iter().any(|it| !it.appended.is_empty());
+    (has_fault || has_record).then(|| Mechanism::WaitsForFollowers(brokers.clone()))
 }
 
 fn awaited_followers(reason: &WaitReason) -> Option<&BrokerSet> {

@@ -286,6 +286,8 @@ impl<'a> Client<'a> {
             .iter()
             .map(|it| (it.sent, self.received(it).unwrap_or(now)));
         delays.extend(waits.filter(|(from, to)| to.since(*from) >= NOTICEABLE));
+        // While nothing can be written, the consumer gets nothing new either.
+        delays.extend(summary.outages.writes.iter().map(|it| so_far(it.period)));
         let has_delay = |band: &Times| delays.iter().any(|it| it.0 <= band.1 && band.0 <= it.1);
         match bands.iter().find(|band| !has_delay(band)) {
             Some(band) => Err(format!("nothing is delayed in a band: {band:?}")),
