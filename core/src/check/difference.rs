@@ -160,8 +160,7 @@ fn acked_difference(snapshot: &Snapshot, run: &Run, by: Millis) -> Option<String
         }
     }
 
-    let mut searched = Set::new();
-    searched.extend(snapshot.acked.iter().map(|number| u64::from(*number)));
+    let searched: Set<u64> = snapshot.acked.iter().map(|it| u64::from(*it)).collect();
     (searched != acked)
         .then(|| format!("acknowledged records: the search has {searched:?}, the lab {acked:?}"))
 }

@@ -232,6 +232,14 @@ impl<T> IntoIterator for Set<T> {
     }
 }
 
+impl<T: Ord> FromIterator<T> for Set<T> {
+    fn from_iter<I: IntoIterator<Item = T>>(members: I) -> Set<T> {
+        let mut set = Set::new();
+        set.extend(members);
+        set
+    }
+}
+
 impl<K: Ord, V> FromIterator<(K, V)> for Map<K, V> {
     fn from_iter<I: IntoIterator<Item = (K, V)>>(pairs: I) -> Map<K, V> {
         let mut map = Map::new();

@@ -6,6 +6,7 @@ use super::describe::Described;
 use super::line::{Line, Origin};
 use super::metrics::Moved;
 use super::topic::Topic;
+use crate::kafka::map::Set;
 
 /// A named block of output: a command's result, a file or a list of metrics. The text is Kafka's
 /// own, so the UI does not translate it.
@@ -32,12 +33,10 @@ pub fn sections(view: &View, topic: &Topic) -> Vec<Section> {
     }];
 
     let files = view.files.iter().map(|file| Origin::Broker(file.broker));
-    let mut origins: Vec<Origin> = files
+    let origins: Set<Origin> = files
         .chain(view.lines.iter().map(|line| line.origin))
         .chain(view.moved.iter().map(|moved| moved.origin))
         .collect();
-    origins.sort_unstable();
-    origins.dedup();
 
     for origin in origins {
         of_origin(view, origin, &mut sections);

@@ -9,7 +9,7 @@ use super::run::Run;
 use super::verdict::{Since, Unavailable, Verdict};
 use crate::kafka::event::{Event, EventKind, Outcome};
 use crate::kafka::ids::{BrokerId, BrokerSet, EventId, Millis, SendId};
-use crate::kafka::map::Map;
+use crate::kafka::map::{Map, Set};
 
 /// An aspect in which two runs are compared, such as the ISR or whether a given record was lost.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -169,9 +169,7 @@ type Moments = Map<Subject, Moment>;
 
 /// Compares the outcomes that occur at most once per run, such as a given record being committed.
 fn compare_unique(a: &Moments, b: &Moments, differences: &mut Vec<Difference>) {
-    let mut subjects: Vec<Subject> = a.keys().chain(b.keys()).copied().collect();
-    subjects.sort();
-    subjects.dedup();
+    let subjects: Set<Subject> = a.keys().chain(b.keys()).copied().collect();
     for subject in subjects {
         differences.extend(difference(subject, a.get(&subject), b.get(&subject)));
     }

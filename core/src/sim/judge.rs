@@ -13,7 +13,7 @@ use crate::kafka::map::{Map, Set};
 use crate::kafka::message::Node;
 use crate::kafka::record::{Batch, Payload};
 use crate::kafka::settings::{Acks, Isolation};
-use std::collections::BTreeSet;
+use std::ops::Range;
 
 /// Determines each record's outcome, and whether the partition is available at the end.
 pub fn verdict(run: &Run) -> Verdict {
@@ -322,7 +322,7 @@ impl Judge {
         }
         let aborted = self.aborted_records_from(broker, from);
         for number in self.records_between(broker, from, to) {
-            if aborted.contains(&number) {
+            if aborted.iter().any(|batch| batch.contains(&number)) {
                 continue;
             }
             if let Some(record) = self.record(number) {
@@ -334,12 +334,12 @@ impl Judge {
     /// Returns the numbers of the aborted records in a broker's batches that end after `from`. A
     /// record is aborted if its producer's next marker in that log is an abort marker, even one
     /// from a later transaction.
-    fn aborted_records_from(&self, broker: BrokerId, from: Offset) -> BTreeSet<u64> {
+    fn aborted_records_from(&self, broker: BrokerId, from: Offset) -> Vec<Range<u64>> {
         let log = self.log(broker);
 
         // Read backwards, so that `commits` holds each producer's next marker.
         let mut commits = Map::new();
-        let mut aborted = BTreeSet::new();
+        let mut aborted = Vec::new();
         for batch in log.iter().rev().take_while(|batch| batch.end() > from) {
             match (
                 batch.producer.filter(|stamp| stamp.transactional),
@@ -351,7 +351,7 @@ impl Judge {
                 (Some(stamp), Payload::Records { first })
                     if commits.get(&stamp.id) == Some(&false) =>
                 {
-                    aborted.extend(first..first.saturating_add(batch.count));
+                    aborted.push(first..first.saturating_add(batch.count));
                 }
                 _ => {}
             }

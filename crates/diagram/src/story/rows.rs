@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use highwater_core::kafka::cluster::Cluster;
 use highwater_core::kafka::ids::{BrokerId, Millis};
+use highwater_core::kafka::map::Set;
 use highwater_core::scenario::Action;
 use highwater_core::sim::{Instant, Run};
 use highwater_i18n::{Text, say};
@@ -47,9 +48,7 @@ impl Story {
         };
         // Number the scenes by their position in the script, so that matching scenes of two
         // compared runs get the same number.
-        let mut all: Vec<_> = sources.iter().flat_map(positions).collect();
-        all.sort();
-        all.dedup();
+        let all: Set<_> = sources.iter().flat_map(positions).collect();
         let number = |place| all.partition_point(|other| *other <= place);
         let numbers: Vec<Vec<usize>> = sources
             .iter()

@@ -63,7 +63,7 @@ fn colours_by_frequency(rgba: &[u8]) -> Vec<Colour> {
         *count += 1;
     }
 
-    colours.sort_unstable_by_key(|colour| u32::MAX - counts[bucket_index(colour)]);
+    colours.sort_by_cached_key(|colour| u32::MAX - counts[bucket_index(colour)]);
     colours
 }
 

@@ -1,7 +1,6 @@
 //! Converts cluster traces to recordings.
 
-use std::collections::BTreeMap;
-
+use highwater_core::kafka::map::Map;
 use highwater_core::scenario::print;
 use highwater_core::scenario::trace::Trace;
 use highwater_core::sim::replay::{self, Report};
@@ -61,7 +60,7 @@ pub fn index(traces: &[Trace]) -> Vec<IndexEntry> {
 fn comparison_rows(report: &Report, last_steps: &[usize]) -> Vec<RecordedValue> {
     // The report begins with the initial state, which belongs to no step.
     let steps = std::iter::once(None).chain(last_steps.iter().copied().map(Some));
-    let mut latest = BTreeMap::new();
+    let mut latest = Map::new();
     let mut rows = Vec::new();
 
     for (report, step) in report.steps.iter().zip(steps) {

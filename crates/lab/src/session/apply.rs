@@ -177,9 +177,7 @@ impl Session {
             .iter()
             .copied()
             .filter(|at| !range.contains(at));
-        let mut unfolded = Set::new();
-        unfolded.extend(others.chain(expanded.then_some(start)));
-        self.unfolded = unfolded;
+        self.unfolded = others.chain(expanded.then_some(start)).collect();
         self.rebuild_clock();
     }
 

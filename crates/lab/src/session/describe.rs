@@ -26,8 +26,8 @@ pub fn explain_events_at(
     let mut sentences = Vec::new();
     for (side, (result, timeline)) in Side::enumerate(session.runs().zip(timelines)) {
         let letter = side.letter();
-        let mut ids = Set::new();
-        ids.extend(timeline.marks_at(at).iter().filter_map(|mark| mark.event));
+        let marks = timeline.marks_at(at).iter();
+        let mut ids: Set<EventId> = marks.filter_map(|mark| mark.event).collect();
         let is_step = |id: &EventId| {
             result
                 .event(*id)

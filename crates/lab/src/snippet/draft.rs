@@ -1,7 +1,6 @@
 //! The figures that the author has begun, which outlive the Share dialog and edits of the run.
 
-use std::collections::BTreeMap;
-
+use highwater_core::kafka::map::Map;
 use highwater_i18n::{Locale, Text};
 
 use super::{EmbedForm, FigureKind, kind};
@@ -11,7 +10,7 @@ use crate::session::{Origin, Session};
 /// The author's drafts. A key names the scenario, lesson step or gallery figure that a draft began
 /// from.
 #[derive(Debug, Default)]
-pub struct Drafts(BTreeMap<String, Draft>);
+pub struct Drafts(Map<String, Draft>);
 
 impl Drafts {
     /// The key of a figure of the lab. It names the scenario or recording that was opened last, so

@@ -180,8 +180,7 @@ pub fn failed_send_findings(facts: Facts<'_>, outages: &[ServiceOutage]) -> Vec<
     for group in group_failures(facts) {
         findings.extend(group.describe(facts).into_iter().map(Finding::Failure));
         let hidden = group.0.iter().filter_map(|it| it.hidden_error(facts));
-        let mut errors = Set::new();
-        errors.extend(hidden);
+        let errors: Set<_> = hidden.collect();
         let retried = errors.into_iter().map(FailureFinding::OnlyRetried);
         findings.extend(retried.map(Finding::Failure));
         findings.extend(explain_wait(facts, outages, group.first().write));
