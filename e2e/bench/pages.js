@@ -49,12 +49,13 @@ export function walkthrough() {
   return withPage({}, async (page) => {
     await page.goto("./lessons/en/first-ten-minutes/?step=10");
     await page.locator("html[data-app=ready]").waitFor();
-    const button = page.locator("#continue-10");
-    const times = await button.evaluate(async (/** @type {HTMLElement} */ button) => {
+    const times = await page.evaluate(async () => {
+      /** @returns {HTMLElement | null} */
+      const button = () => document.querySelector(".lesson-walk :is([data-action=start], [data-action=continue])");
       /** @type {number[]} */
       const times = [];
-      while (button.isConnected) {
-        if (!document.querySelector(".cl-playing, .walk-travelling")) button.click();
+      while (button()) {
+        if (!document.querySelector(".cl-playing, .walk-travelling")) button()?.click();
         const start = await new Promise(requestAnimationFrame);
         await new Promise((painted) => setTimeout(painted));
         times.push(performance.now() - start);
