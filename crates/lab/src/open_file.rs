@@ -212,7 +212,7 @@ mod tests {
         let script = "# mine\nset acks=1\nat 0ms produce\n";
         let scenario = parse(script).unwrap();
         assert_eq!(&**opened(script.as_bytes()).text(), script);
-        assert_eq!(*opened(to_json(&scenario).as_bytes()).scenario(), scenario);
+        assert_eq!(**opened(to_json(&scenario).as_bytes()).scenario(), scenario);
         assert_eq!(
             pasted(&to_json(&scenario)),
             Ok(Command::OpenText(print(&scenario)))

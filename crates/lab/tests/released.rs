@@ -900,7 +900,7 @@ fn the_incident_of_8bf89ef6_opens_from_every_source() {
         open_saved_file("8bf89ef6/charts.png"),
         paste(include_str!("released/8bf89ef6/snippet.html")),
     ] {
-        assert_eq!(*figure.scenario(), public);
+        assert_eq!(**figure.scenario(), public);
         assert_eq!(views::timeline_view(&figure), TimelineView::Charts);
         assert_eq!(attribute(&opened_figure(&figure), "answer"), "short");
     }

@@ -308,7 +308,7 @@ fn the_page_reopens_the_address_that_a_session_writes_after_the_same_flips() {
 
         let address = session.link(Some("en"));
         assert_eq!(values(&puzzle.open(&address)), values(&run), "{address}");
-        assert_eq!(session.scenario(), run.script.scenario(), "{address}");
+        assert_eq!(&**session.scenario(), run.script.scenario(), "{address}");
     }
 }
 

@@ -250,7 +250,7 @@ impl Session {
         self.text = text;
         self.errors = Arc::new(Vec::new());
         if !self.result.is_run_of(&script) {
-            self.run_script(&script);
+            self.run_script(script);
         }
     }
 
@@ -291,7 +291,7 @@ impl Session {
         if !self.result.is_run_of(&script) {
             // Close B first, or `run_script` would rerun it with the outdated overrides.
             self.compared = None;
-            self.run_script(&script);
+            self.run_script(script);
             self.set_compared(point.overrides);
         } else if point.overrides != self.overrides() {
             self.set_compared(point.overrides);
@@ -309,13 +309,14 @@ impl Session {
 
     /// Replaces run A with the run of `script`, and reruns B. A playhead that the user placed stays
     /// where it is, if that is still within the run. One at the end moves to the new end.
-    pub(super) fn run_script(&mut self, script: &Script) {
+    pub(super) fn run_script(&mut self, script: Script) {
         let was_at_end = self.playhead >= self.end();
         let overrides = self
             .compared()
-            .map(|b| b.overrides_keeping_toggles(&self.result.script, script));
+            .map(|b| b.overrides_keeping_toggles(&self.result.script, &script));
 
-        self.result = self.cache.get_or_run(script);
+        self.result = self.cache.get_or_run(&script);
+        self.scenario = Arc::new(script.into());
         match (self.player.mode, self.player.playing) {
             (Mode::Live, _) | (Mode::Paced, true) if self.plays_live() => {
                 self.player.mode = Mode::Live;

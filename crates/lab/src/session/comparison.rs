@@ -88,7 +88,7 @@ impl Session {
 
         // B's overrides are the settings that either script sets, and in which the two differ.
         let differs = |name: &&str| a.script.get(name) != script.get(name);
-        let set: Vec<_> = [&self.scenario().settings, script.settings()]
+        let set: Vec<_> = [&self.scenario.settings, script.settings()]
             .into_iter()
             .flat_map(names::entries)
             .collect();

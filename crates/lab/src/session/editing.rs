@@ -46,7 +46,7 @@ impl Session {
             // scenario.
             self.parse_and_load_script(lines::with_settings(&self.text, change).into());
             if !self.errors.is_empty() {
-                self.run_script(&script);
+                self.run_script(script);
             }
             return;
         }

@@ -241,7 +241,7 @@ impl Session {
     fn apply_link_settings(&mut self, read: &mut Link) {
         let (script, invalid) = read.view.settings.apply_valid(&self.result.script);
         read.refuse_settings("", invalid);
-        if script.scenario() != self.scenario() {
+        if script.scenario() != &*self.scenario {
             let text = rewrite::with_settings(&self.text, &script).into();
             self.load_script(script, text);
             self.focus_on_outcome();
@@ -277,7 +277,7 @@ impl Session {
     /// text is unchanged.
     pub(super) fn run_valid_lines(&mut self) {
         let valid = lines::without_invalid(self.text.to_string());
-        self.run_script(&Script::parse(&valid).unwrap_or_default());
+        self.run_script(Script::parse(&valid).unwrap_or_default());
     }
 
     /// Starts the A/B comparison that the link specifies. Ends any comparison if the link specifies

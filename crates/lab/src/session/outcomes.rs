@@ -92,7 +92,7 @@ impl Outcomes {
     }
 
     pub fn scenarios(&self) -> impl Iterator<Item = &Scenario> {
-        self.runs.iter().map(Session::scenario)
+        self.runs.iter().map(|run| &*run.scenario)
     }
 
     /// The session that the table's link opens in the lab: `base`, the widget's own run, unless the
@@ -100,7 +100,7 @@ impl Outcomes {
     pub fn linked_session<'a>(&'a self, base: &'a Session) -> &'a Session {
         let varies = |entries: &[RowOrColumn]| entries.iter().any(|one| !one.has_own_scenario);
         let is_varied = varies(&self.rows) && (self.columns.is_empty() || varies(&self.columns));
-        let is_listed = self.scenarios().any(|run| run == base.scenario());
+        let is_listed = self.scenarios().any(|run| *run == *base.scenario);
         if is_varied || is_listed {
             base
         } else {
@@ -264,7 +264,7 @@ impl RowOrColumn {
     /// Describes each setting that the row or column assigns, such as `acks=1`.
     fn describe_settings(&self, text: &Text) -> Vec<String> {
         let describe = |(name, value)| match Toggle::from_name(name) {
-            Some(toggle) => toggle.describe(text, &self.session.scenario().settings),
+            Some(toggle) => toggle.describe(text, &self.session.scenario.settings),
             None => highwater_i18n::kafka_names::setting(text, name, value),
         };
         self.settings.pairs().map(describe).collect()

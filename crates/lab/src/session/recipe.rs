@@ -33,7 +33,7 @@ impl Session {
         }
 
         let result = &self.result;
-        let acks = self.scenario().settings.acks;
+        let acks = self.scenario.settings.acks;
         let events = result.run.events_before(now) as u32;
         if result.summary.losses.count_before(EventId(events)) > 0 {
             return (has_acks && acks != Acks::All).then(|| Hint {

@@ -90,6 +90,7 @@ impl CommandError {
 /// - `text` is the source of truth, and `errors` are its parse errors. If there are none, `result`
 ///   is the run of `text`. Otherwise `result` is the run of the last valid script or of the text's
 ///   valid lines, so the views always have a run.
+/// - `scenario` is the scenario that `result` ran.
 /// - `compared` and `matrix` derive from `result.script`. Only `run_script` replaces `result`, and
 ///   it updates them.
 /// - A command that changes `text`, `origin` or B's settings first calls `begin_edit`, which
@@ -102,6 +103,7 @@ pub struct Session {
     pub(super) script_id: u64,
     pub(super) text: Arc<str>,
     pub(super) errors: Arc<Vec<ScriptError>>,
+    pub(super) scenario: Arc<Scenario>,
     /// Run A.
     pub(super) result: Arc<RunResult>,
     pub(super) cache: RunCache,
@@ -178,6 +180,7 @@ impl Session {
             script_id: 0,
             text: Arc::from(text),
             errors: Arc::new(errors),
+            scenario: Arc::new(script.into()),
             clock: Arc::new(Clock::new(&[&result.run], &unfolded)),
             result,
             cache,
@@ -239,8 +242,8 @@ impl Session {
 
     /// The scenario of run A. If the editor's text is invalid, this is the last valid scenario or
     /// the text's valid lines.
-    pub fn scenario(&self) -> &Scenario {
-        self.result.script.scenario()
+    pub fn scenario(&self) -> &Arc<Scenario> {
+        &self.scenario
     }
 
     /// Parses the editor's text. If it is invalid, returns the last valid script.
@@ -318,7 +321,7 @@ impl Session {
     pub fn undo_point(&self) -> UndoPoint {
         UndoPoint {
             text: self.text.clone(),
-            scenario: Arc::new(self.scenario().clone()),
+            scenario: self.scenario.clone(),
             origin: self.origin.clone(),
             script_id: self.script_id,
             overrides: self.overrides(),

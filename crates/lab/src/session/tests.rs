@@ -79,7 +79,7 @@ fn every_scenario_of_the_library_can_be_read_and_printed_back() {
         assert!(entry.text.starts_with(&header), "{}: {header}", entry.id);
         let session = Session::new(entry.id);
         assert_eq!(*session.origin(), Origin::Library(entry.id));
-        assert_eq!(*session.scenario(), scenario);
+        assert_eq!(**session.scenario(), scenario);
     }
 }
 

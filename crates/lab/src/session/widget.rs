@@ -64,7 +64,7 @@ impl Session {
     pub fn apply_widget_options(&mut self, options: &mut WidgetOptions) {
         self.leave_live_play();
         self.set_fetch_rows(options.figure.fetch_rows);
-        if options.figure.has_buttons() && !self.scenario().has_traffic() {
+        if options.figure.has_buttons() && !self.scenario.has_traffic() {
             let found = std::mem::take(&mut options.figure.buttons).attribute();
             let mistake = LinkError::new("buttons", 0, &found, widget::TRAFFIC_STEP);
             options.mistakes.push(mistake);
@@ -137,7 +137,7 @@ impl Session {
         const SETTLING: Millis = Millis(400);
         const BEFORE_STEP: Millis = Millis(100);
 
-        let steps = self.scenario().steps.iter().zip(&self.result.times);
+        let steps = self.scenario.steps.iter().zip(&self.result.times);
         let limits = steps.filter_map(|(step, at)| match step.action {
             Action::Traffic(traffic) => {
                 Some(at.plus(SENDING.max(traffic.interval())).plus(SETTLING))
@@ -151,7 +151,7 @@ impl Session {
     /// An instant at which the traffic has made a few sends, but before any other step has acted.
     pub(crate) fn instant_before_faults(&self) -> Instant {
         const SENDS: u64 = 4;
-        let steps = self.scenario().steps.iter().zip(&self.result.times);
+        let steps = self.scenario.steps.iter().zip(&self.result.times);
         let limits = steps.filter_map(|(step, at)| match step.action {
             Action::Traffic(traffic) => Some(at.plus(Millis(traffic.interval().0 * (SENDS + 1)))),
             Action::Produce(_) => None,

@@ -138,7 +138,7 @@ impl Session {
 
         // Only a send may be added at 0 ms. A fault at 0 ms would happen before the first fetches,
         // which tell the leader that its followers are in sync.
-        if is_send && self.scenario().steps.is_empty() {
+        if is_send && self.scenario.steps.is_empty() {
             return Millis(0);
         }
 
@@ -182,7 +182,7 @@ impl Session {
     /// receive the next record, through a fetch that was already waiting at the leader.
     fn settled_after(&self, at: Millis) -> Millis {
         const ROUND_TO_MS: u64 = 100;
-        let settled = at.plus(self.scenario().settings.settle);
+        let settled = at.plus(self.scenario.settings.settle);
         Millis((settled.0 / ROUND_TO_MS + 1) * ROUND_TO_MS)
     }
 }

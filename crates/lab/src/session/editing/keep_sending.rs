@@ -43,7 +43,7 @@ impl Session {
     }
 
     fn start_traffic(&mut self) {
-        let at = if self.scenario().steps.is_empty() {
+        let at = if self.scenario.steps.is_empty() {
             self.playhead.at
         } else {
             self.just_after_playhead()
@@ -86,7 +86,7 @@ impl Session {
         }
 
         // `then` waits longer without traffic, which would move a step that has already played.
-        for (index, (step, at)) in self.scenario().steps.iter().zip(times).enumerate() {
+        for (index, (step, at)) in self.scenario.steps.iter().zip(times).enumerate() {
             if step.when == When::Settled && (idle_from..=now).contains(at) {
                 edits.pin(index, *at);
             }

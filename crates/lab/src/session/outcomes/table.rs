@@ -190,7 +190,7 @@ impl Outcomes {
             let has_value = |run: &Session| run.result.script.get(name).as_ref() == Some(&value);
             let differs = runs.iter().all(|run| has_value(run)) && !self.runs.iter().all(has_value);
             let exists = Toggle::from_name(name)
-                .is_none_or(|toggle| toggle.exists_in(&runs[0].scenario().settings));
+                .is_none_or(|toggle| toggle.exists_in(&runs[0].scenario.settings));
             if !differs || !exists {
                 continue;
             }

@@ -28,7 +28,7 @@ fn each_cell_is_what_a_run_under_its_settings_comes_to() {
     let matrix = session.matrix().unwrap();
     assert_eq!(matrix.all.len(), 36);
     for toggles in &matrix.all {
-        let mut scenario = session.scenario().clone();
+        let mut scenario = (**session.scenario()).clone();
         toggles.apply(&mut scenario.settings);
         assert_eq!(matrix.answer(*toggles), Some(&Answer::of(&run(&scenario))));
     }

@@ -117,7 +117,7 @@ fn a_picture_of_a_script_with_errors_holds_the_run_that_it_draws() {
         ] {
             let again = reopened(&picture);
             assert!(again.errors().is_empty());
-            assert_eq!(*again.scenario(), session.scenario().with_public_title());
+            assert_eq!(**again.scenario(), session.scenario().with_public_title());
         }
         assert_has_no_secret(embed, &session);
     }
