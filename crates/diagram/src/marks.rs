@@ -302,8 +302,8 @@ impl LegendEntry {
         text: &Text,
         drawn: impl IntoIterator<Item = RecordMark>,
     ) -> Vec<LegendEntry> {
-        let mut marks = Set::new();
-        marks.extend(drawn.into_iter().filter(|mark| *mark != RecordMark::Stored));
+        let drawn = drawn.into_iter();
+        let marks: Set<_> = drawn.filter(|mark| *mark != RecordMark::Stored).collect();
         let entry = |mark: RecordMark| LegendEntry {
             sample: LegendSample::Record(mark),
             meaning: mark.meaning(text),
