@@ -5,6 +5,7 @@ use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis};
 use highwater_core::kafka::message::Node;
 use highwater_core::kafka::rules::{ControllerKind, LastKnownLeader};
 use highwater_core::kafka::settings::{Acks, IsrMode, Settings};
+use highwater_summary::answer::Period;
 use highwater_summary::prevention::Traffic;
 use highwater_summary::{
     ClusterStatus, LONG_WAIT, ReplicaRole, Service, ServiceState, Timeout, WaitReason,
@@ -80,8 +81,11 @@ impl PresentCause {
             !matches!(ending, Ending::LagLimit(_)) || result.history().has_waiting_record(now)
         };
         // A send with `to=` goes to the same broker on every attempt.
-        let mut calls = result.run.last().cluster().producer.calls.iter();
-        let producer_can_move = !calls.any(|call| call.called_at <= now && call.to.is_some());
+        let calls = &result.run.last().cluster().producer.calls;
+        let producer_can_move = !result.impact.writes.iter().any(|write| {
+            let is_waiting = |wait| Period::from(wait).contains(now);
+            calls[write.send.0 as usize].to.is_some() && write.ack.as_ref().is_some_and(is_waiting)
+        });
         let cause = |(traffic, reason): (Traffic, &WaitReason)| PresentCause {
             traffic,
             ending: Ending::of(reason, status, settings, producer_can_move).filter(is_due),

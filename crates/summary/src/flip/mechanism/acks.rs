@@ -109,7 +109,8 @@ fn explain_writes(pair: Pair<'_>, trouble: Trouble) -> Option<Mechanism> {
     let run = pair.strict.run;
     let status = run.summary.index.at(longest.middle());
     let has_fault = brokers.iter().any(|id| status.fault_of(id).is_some());
-    let has_record = run.verdict.records.iter().any(|it| !it.appended.is_empty());
+    let mut appends = run.verdict.records.iter().flat_map(|it| &it.appended);
+    let has_record = appends.any(|it| pair.strict.has_happened(it.since.event));
     (has_fault || has_record).then(|| Mechanism::WaitsForFollowers(brokers.clone()))
 }
 
