@@ -14,7 +14,7 @@ use highwater_core::scenario::{Action, Produce, Scenario, Step, When, names};
 use highwater_core::sim::impact::Blocker;
 use highwater_core::sim::{Instant, RecordVerdict, Verdict};
 use highwater_summary::answer::{Availability, Period};
-use highwater_summary::{LONG_WAIT, NOTICEABLE, Timeout};
+use highwater_summary::{ClusterStatus, LONG_WAIT, NOTICEABLE, Timeout};
 
 use crate::incidents::SEND_INTERVAL;
 use crate::{Case, SummarizedRun};
@@ -80,7 +80,7 @@ impl SummarizedRun {
                     && hold.start < end
                     && hold.end.is_none_or(|until| start < until)
             });
-        if had_silent_leader || last.leaders.iter().any(|id| last.replaced.contains(id)) {
+        if had_silent_leader || has_replaced_leader(last) {
             return true;
         }
 
@@ -109,13 +109,6 @@ impl SummarizedRun {
         brokers.any(|it| it.fetch_delay.plus(it.fetch_delay) > lag_limit)
     }
 
-    /// Whether a replaced leader still leads at the end. Its acks say nothing about a later send,
-    /// because the producer leaves it with its next metadata refresh.
-    fn has_replaced_leader(&self) -> bool {
-        let last = self.summary.index.last();
-        last.leaders.iter().any(|id| last.replaced.contains(id))
-    }
-
     /// Whether the script itself tested writes after its last fault, by ending with a send like
     /// those of [`Self::probe_send_step`]. Trailing checks and waits are ignored.
     fn ends_with_ordinary_send(&self) -> bool {
@@ -142,6 +135,12 @@ impl SummarizedRun {
         };
         matches!(last, Some(Action::Produce(send)) if is_ordinary(send))
     }
+}
+
+/// Whether a replaced leader still leads. Its acks say nothing about a later send, because the
+/// producer leaves it with its next metadata refresh.
+fn has_replaced_leader(status: &ClusterStatus) -> bool {
+    status.leaders.iter().any(|id| status.replaced.contains(id))
 }
 
 /// Checks the claim that a write or read outage ended, "ends by itself", lasts "until repaired" or
@@ -210,7 +209,7 @@ fn check_write_recovery(before: &SummarizedRun, after: &SummarizedRun) -> Result
     let has_ended = !endless
         && !answer.writes.has_ongoing_outage()
         && before.ends_with_ordinary_send()
-        && !before.has_replaced_leader()
+        && !has_replaced_leader(before.summary.index.last())
         && !before.has_borderline_follower();
     if endless && is_written {
         return Err("writes are said to stay stopped, but a later send succeeds".to_owned());

@@ -61,7 +61,8 @@ fn check_slow_acks(case: &Case, before: &SummarizedRun) -> Result<u64, String> {
     }
 
     match send_next(case, before, before.acks_setting_for_write_outage()) {
-        Some(write) if write.delivery == Delivery::Acknowledged => {
+        // A record that the leader mistakes for a retry is acked at once, without an append.
+        Some(write) if write.delivery == Delivery::Acknowledged && write.hidden.is_some() => {
             Err("acks are said to be too slow, but the next send gets one".to_owned())
         }
         probe => Ok(u64::from(probe.is_some())),

@@ -7,11 +7,12 @@ use random_runs::claims::{
 };
 use random_runs::findings::check_findings;
 use random_runs::findings::flips::check_flips;
+use random_runs::next_send::check_next_send;
 use random_runs::prevention::check_prevention_advice;
 use random_runs::repairs::check_named_repairs;
 use random_runs::timeouts::check_deciding_timeouts_are_named;
 use random_runs::unused_settings::check_unused_settings;
-use random_runs::views::charts::check_tracks;
+use random_runs::views::charts::{check_bars, check_tracks};
 use random_runs::views::live::{check_live_screen, check_present_causes};
 use random_runs::views::records::check_record_marks;
 use random_runs::views::{check_broker_roles, check_story_completeness, check_story_rows};
@@ -1035,5 +1036,105 @@ fn a_fence_step_is_not_blamed_on_the_session_timeout() {
            broker 1 log=0:3,1:4,4:4 hw=11
          after 0ms traffic every 20ms for 20ms
          then fence 2",
+    );
+}
+
+#[test]
+fn the_ack_of_a_false_duplicate_is_not_a_timely_ack() {
+    assert_passes(
+        check_next_send,
+        "set enable.idempotence=true
+         set retries=3
+         set request.timeout.ms=0
+         set producer.metadata=fresh
+         then produce id=p1
+         then produce 2 seq=2147483646",
+    );
+}
+
+#[test]
+fn an_open_transaction_outlasts_the_deletion_of_its_first_record() {
+    assert_passes(
+        check_findings,
+        "set replicas=2,1
+         set isolation.level=read_committed
+         start leader=none epoch=6 partition-epoch=9 isr=none elr=2 open-transaction=409668881
+           broker 2 log=0:22093373,3:1073543599,4:917099640,5:124182137 log-start=20 epochs=0@1472739319 hw=1668222137
+           broker 1 log=0:22093373,3:1073543599,4:917099640,5:124182137 log-start=20 epochs=0@1472739319 hw=1668222137
+         after 1ms elect 2
+         after 3ms retention 853658181
+         after 13.096s kill 2",
+    );
+}
+
+#[test]
+fn a_record_is_lost_if_retention_deletes_its_stray_copy() {
+    assert_passes(
+        check_findings,
+        "set replicas=2,1
+         set acks=0
+         set broker.heartbeat.interval.ms=125
+         set broker.session.timeout.ms=500
+         set link.latency=40ms
+         set settle=100ms
+         then produce acks=all lose=response
+         then begin-transaction
+         after 0ms produce id=p1 transactional
+         after 0ms traffic every 250ms for 6.404s
+         then produce
+         then power-loss 1 keep=0
+         then cut 2 consumer
+         after 0ms start 1
+         after 1ms bounce 2 keep=1
+         after 39ms produce id=p3 transactional
+         after 1.156s retention 5
+         after 1.686s fence 2
+         at 3.194s produce transactional",
+    );
+}
+
+#[test]
+fn a_lag_counts_from_where_a_former_leaders_line_begins() {
+    assert_passes(
+        check_tracks,
+        "set acks=0
+         then traffic every 100ms for 6s
+         then slow 3 1 1.62s
+         after 4.2s blackhole 1
+         after 12s heal 1
+         after 1s cut consumer 3",
+    );
+}
+
+#[test]
+fn a_follower_that_has_left_the_isr_hides_no_record() {
+    assert_passes(
+        check_prevention_advice,
+        "set kafka.version=2.2
+         set replicas=2,1
+         set retries=1
+         set settle=2s
+         after 2.907s stop 1
+         then unfence 2
+         after 2.647s produce seq=6 lose=request
+         then freeze 1
+         after 3.284s propose-isr 1,2
+         then pause-fetch 2
+         then reassign 2,1
+         after 18ms hold-alter-partition 2",
+    );
+}
+
+#[test]
+fn an_acked_resend_does_not_lengthen_the_bar_of_an_unconfirmed_send() {
+    assert_passes(
+        check_bars,
+        "set acks=0
+         start leader=none epoch=2 partition-epoch=5 isr=2,3 elr=1 open-transaction=20
+           broker 3 log=0:5,1:7 log-start=35 hw=47
+           broker 1 log=0:2,1:2 hw=1
+         then wipe 3
+         then produce id=p2
+         then produce acks=1 retry-of=p2 transactional",
     );
 }

@@ -206,12 +206,14 @@ impl Problem {
     }
 
     /// Whether writes to an available partition resume only because the producer no longer waits.
-    fn leaves_follower_holding_hw(&self, runs @ [original, _]: [AnalyzedRun<'_>; 2]) -> bool {
+    fn leaves_follower_holding_hw(&self, runs @ [original, rerun]: [AnalyzedRun<'_>; 2]) -> bool {
         // An outage without a blocker is due to sequence numbers. A slow ack still commits.
         let last = original.summary.outages.writes.last();
         let mut causes = last.into_iter().flat_map(|outage| &outage.causes);
         let [before, after] = runs.map(|run| run.script.settings().acks);
+        let status = rerun.summary.index.last();
         matches!(self, Problem::Stall { writes: true, .. })
+            && status.leader_isr.iter().any(|id| !status.can_replicate(id))
             && before == Acks::All
             && after != Acks::All
             && original.verdict.unavailable.is_none()

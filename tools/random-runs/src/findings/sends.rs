@@ -2,7 +2,7 @@
 
 use highwater_core::kafka::cause::{Quantity, Rule, Value};
 use highwater_core::kafka::error::KafkaError;
-use highwater_core::kafka::event::{EventKind, Incident, Outcome, Stop};
+use highwater_core::kafka::event::{Event, EventKind, Incident, Outcome, Stop};
 use highwater_core::kafka::ids::{BrokerId, BrokerSet, SendId};
 use highwater_core::kafka::settings::Acks;
 use highwater_core::sim::impact::Delivery;
@@ -89,9 +89,14 @@ impl History<'_> {
             Some(leader) => [leader].into_iter().collect(),
             None => partition.candidates(),
         };
-        brokers
-            .iter()
-            .all(|broker| !self.holds(broker, record, self.end()))
+        let is_held = |broker| self.holds(broker, record, self.end());
+        !brokers.iter().any(is_held) || self.was_deleted_only_as_stray_copy(record)
+    }
+
+    /// Whether retention deleted the record from a follower, when the leader no longer had it.
+    fn was_deleted_only_as_stray_copy(&self, record: u64) -> bool {
+        let mut deletions = self.run.events.iter().filter(|it| self.deletes(it, record));
+        self.was_deleted(record) && deletions.all(|it| it.cause.rule != Rule::Retention)
     }
 
     /// Whether any log has the record at the end.
@@ -100,7 +105,11 @@ impl History<'_> {
     }
 
     pub fn was_deleted(&self, record: u64) -> bool {
-        self.run.events.iter().any(|event| match event.kind {
+        self.run.events.iter().any(|it| self.deletes(it, record))
+    }
+
+    fn deletes(&self, event: &Event, record: u64) -> bool {
+        match event.kind {
             EventKind::Incident {
                 broker,
                 what: Incident::LogStartMoved(start),
@@ -108,7 +117,7 @@ impl History<'_> {
                 .entries_at(record, event.id)
                 .any(|entry| entry.broker == broker && entry.offset < start),
             _ => false,
-        })
+        }
     }
 
     /// Whether records were appended twice: in two sends if `by_script`, or else in two attempts of

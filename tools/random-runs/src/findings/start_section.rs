@@ -120,7 +120,15 @@ fn wait_of(run: &Run, offset: Offset) -> Option<(Period, bool)> {
                 transaction: 1,
                 state: TransactionState::Aborted,
             } => {
-                is_aborted = open == Some(offset);
+                is_aborted = open.is_some() && start.open_transaction == Some(offset);
+                continue;
+            }
+            // A transaction whose first records are deleted holds the LSO at the log's start.
+            EventKind::Incident {
+                broker,
+                what: Incident::LogStartMoved(log_start),
+            } if is_newest(broker) => {
+                open = open.map(|first| first.max(log_start));
                 continue;
             }
             _ => continue,

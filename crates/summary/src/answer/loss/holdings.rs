@@ -2,9 +2,11 @@
 
 use std::ops::Range;
 
-use highwater_core::kafka::event::{Event, EventKind};
+use highwater_core::kafka::event::{Event, EventKind, Incident};
 use highwater_core::kafka::ids::{BrokerId, BrokerSet, EventId, Offset};
 use highwater_core::kafka::map::Map;
+
+const END: Offset = Offset(u64::MAX);
 
 /// One record in one broker's log.
 pub struct Holding {
@@ -37,22 +39,26 @@ impl Holdings {
                 // A follower behind the leader's log start drops its whole log and resumes at `to`.
                 EventKind::Truncated {
                     broker, from, to, ..
-                } if to > from => holdings.truncate(broker, Offset(0), event.id),
+                } if to > from => holdings.remove(broker, Offset(0)..END, event.id),
                 EventKind::Truncated {
                     broker, to: leo, ..
                 }
                 | EventKind::BrokerStopped { broker, leo, .. } => {
-                    holdings.truncate(broker, leo, event.id)
+                    holdings.remove(broker, leo..END, event.id)
                 }
+                EventKind::Incident {
+                    broker,
+                    what: Incident::LogStartMoved(start),
+                } => holdings.remove(broker, Offset(0)..start, event.id),
                 _ => {}
             }
         }
         holdings
     }
 
-    fn truncate(&mut self, broker: BrokerId, leo: Offset, event: EventId) {
+    fn remove(&mut self, broker: BrokerId, offsets: Range<Offset>, event: EventId) {
         for holding in self.0.values_mut().flatten() {
-            if holding.broker == broker && holding.offset >= leo {
+            if holding.broker == broker && offsets.contains(&holding.offset) {
                 holding.during.end = holding.during.end.min(event);
             }
         }

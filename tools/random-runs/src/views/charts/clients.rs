@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use highwater_core::kafka::event::{EventKind, Outcome};
 use highwater_core::kafka::ids::{Millis, SendId};
+use highwater_core::kafka::settings::Acks;
 use highwater_core::sim::RecordVerdict;
 use highwater_diagram::charts::{ClientTrack, Label, Times};
 use highwater_diagram::timeline::RecordProblem;
@@ -287,7 +288,9 @@ impl<'a> Client<'a> {
             .map(|it| (it.sent, self.received(it).unwrap_or(now)));
         delays.extend(waits.filter(|(from, to)| to.since(*from) >= NOTICEABLE));
         // While nothing can be written, the consumer gets nothing new either.
-        delays.extend(summary.outages.writes.iter().map(|it| so_far(it.period)));
+        if self.service == Service::Reads {
+            delays.extend(summary.outages.writes.iter().map(|it| so_far(it.period)));
+        }
         let has_delay = |band: &Times| delays.iter().any(|it| it.0 <= band.1 && band.0 <= it.1);
         match bands.iter().find(|band| !has_delay(band)) {
             Some(band) => Err(format!("nothing is delayed in a band: {band:?}")),
@@ -357,6 +360,7 @@ impl<'a> Client<'a> {
 fn record_fates(drawn: &Drawn<'_>, service: Service) -> Vec<Fate> {
     let past = |at: Option<Millis>| at.filter(|at| *at <= drawn.now());
     let results = send_results(drawn);
+    let calls = &drawn.run.last().cluster().producer.calls;
     let fate = |record: &RecordVerdict| {
         let result = results.get(&record.send);
         let ended = |as_written| result.filter(|it| it.1 == as_written).map(|it| it.0);
@@ -375,7 +379,7 @@ fn record_fates(drawn: &Drawn<'_>, service: Service) -> Vec<Fate> {
             is_lost: drawn.is_lost(record.record),
             is_unconfirmed: service == Service::Writes
                 && served.is_some()
-                && record.acknowledged.is_none(),
+                && calls[record.send.0 as usize].acks == Acks::None,
         }
     };
     let records = drawn.verdict.records.iter();

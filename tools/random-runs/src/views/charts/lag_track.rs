@@ -68,6 +68,11 @@ fn check_lines(follower: &Follower, replica: &Replica, drawn: &Drawn<'_>) -> Res
     let lags = &follower.lags;
     let ends = replica.lags.iter().skip(1).map(|it| it.0).chain([now]);
     let steps = replica.lags.iter().map(|it| it.0).zip(ends);
+    // A former leader's line can begin during a step.
+    let steps = steps.flat_map(|(from, to)| {
+        let periods = follower.following.iter();
+        periods.map(move |it| (from.max(it.0), to.min(it.1)))
+    });
     // The plot may delay a step by the brief ones that it leaves out.
     let lasting: Vec<Millis> = steps
         .filter(|(from, to)| now.min(*to).since(*from) >= LONG_WAIT)
