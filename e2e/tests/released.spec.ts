@@ -238,29 +238,31 @@ test("the snippets of aa7fb9c6 keep their figures and their heights @phone", asy
 
 const fileOf021 = (name: string): string => fixture(`lab/tests/released/8bf89ef6/${name}`);
 
-test("storage of 8bf89ef6 restores the answers, the public address and the platform", async ({ page }) => {
-  const storage = JSON.parse(fixture("lessons/tests/lessons/released/storage-8bf89ef6.json"));
-  await page.addInitScript((items) => Object.assign(localStorage, items), storage);
-  await open(page, "lessons/en/hw-is-the-lowest-leo/#step-1");
-  await expect(page.getByText("Correct.")).toBeVisible();
+for (const release of ["8bf89ef6", "688f0d7f"]) {
+  test(`storage of ${release} restores the answers, the public address and the platform`, async ({ page }) => {
+    const storage = JSON.parse(fixture(`lessons/tests/lessons/released/storage-${release}.json`));
+    await page.addInitScript((items) => Object.assign(localStorage, items), storage);
+    await open(page, "lessons/en/hw-is-the-lowest-leo/#step-1");
+    await expect(page.getByText("Correct.")).toBeVisible();
 
-  await open(page, "?scenario=state-e&v=1");
-  await button(page, "Share").click();
-  await expect(page.getByRole("textbox", { name: "Link", exact: true })).toHaveValue(/^https:\/\/example\.org\/\?scenario=state-e/);
-  await button(page, "Make a figure for a post").click();
-  await expect(page.getByLabel("Platform").locator(":checked")).toHaveText("HTML");
-});
+    await open(page, "?scenario=state-e&v=1");
+    await button(page, "Share").click();
+    await expect(page.getByRole("textbox", { name: "Link", exact: true })).toHaveValue(/^https:\/\/example\.org\/\?scenario=state-e/);
+    await button(page, "Make a figure for a post").click();
+    await expect(page.getByLabel("Platform").locator(":checked")).toHaveText("HTML");
+  });
 
-test("the history entry of 8bf89ef6 restores the script with its comments", async ({ page }) => {
-  const { address, state } = JSON.parse(fileOf021("history.json"));
-  await open(page, address);
-  await expect(editor(page)).not.toHaveValue(/# /);
+  test(`the history entry of ${release} restores the script with its comments`, async ({ page }) => {
+    const { address, state } = JSON.parse(fixture(`lab/tests/released/${release}/history.json`));
+    await open(page, address);
+    await expect(editor(page)).not.toHaveValue(/# /);
 
-  await page.evaluate((entry) => history.replaceState(entry, ""), state);
-  await page.reload();
-  await ready(page);
-  await expect(editor(page)).toHaveValue(fileOf021("saved.hw"));
-});
+    await page.evaluate((entry) => history.replaceState(entry, ""), state);
+    await page.reload();
+    await ready(page);
+    await expect(editor(page)).toHaveValue(fixture(`lab/tests/released/${release}/saved.hw`));
+  });
+}
 
 test("the snippets of 8bf89ef6 keep their figures and their heights @phone", async ({ page, site, isMobile }) => {
   const visit = (name: string) =>
@@ -286,4 +288,42 @@ test("the snippets of 8bf89ef6 keep their figures and their heights @phone", asy
   const frame = page.frameLocator("iframe");
   await ready(frame);
   await expect(frame.getByRole("rowheader")).toHaveText(rows);
+});
+
+test("the snippets of 688f0d7f keep their figures and their heights @phone", async ({ page, site, isMobile }) => {
+  const visit = (name: string) =>
+    site.visit(fixture(`lab/tests/released/688f0d7f/${name}`).replaceAll("https://example.org/", site.at("./")), { head: "", filler: 0, style: "body { max-width: 700px }" });
+  const rows = [/At the start/, /L appends three records/, /F1 fetches/, /F1 fetches/, /F2 fetches/, /F2 报告：HW = 13/];
+
+  await visit("snippet.html");
+  await fits(page);
+  await expect(widget(page).getByRole("status", { name: "Verdict" })).toContainText("m8–m13");
+  expect(await height(page)).toBe(isMobile ? 630 : 540);
+
+  await visit("snippet-comparison.html");
+  await fits(page);
+  await expect(widget(page).getByRole("status", { name: "Verdict" })).toContainText(/m8–m13.*nothing lost/i);
+  expect(await height(page)).toBe(840);
+
+  await visit("snippet-worked.html");
+  await fits(page);
+  await expect(widget(page).getByRole("rowheader")).toHaveText(rows);
+  expect(await height(page)).toBe(isMobile ? 1000 : 630);
+
+  await visit("snippet-buttons.html");
+  await fits(page);
+  await expect(widget(page).getByRole("button", { name: /Crash/ })).toHaveCount(3);
+  expect(await height(page)).toBe(isMobile ? 690 : 580);
+
+  await visit("snippet-iframe.html");
+  const frame = page.frameLocator("iframe");
+  await ready(frame);
+  await expect(frame.getByRole("rowheader")).toHaveText(rows);
+});
+
+test("storage of 688f0d7f resumes the first lesson at its step", async ({ page }) => {
+  const storage = JSON.parse(fixture("lessons/tests/lessons/released/storage-688f0d7f.json"));
+  await page.addInitScript((items) => Object.assign(localStorage, items), storage);
+  await open(page, "lessons/en/");
+  await expect(page.getByText("Continue at step 3 of 13").first()).toBeVisible();
 });

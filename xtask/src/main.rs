@@ -32,7 +32,7 @@ use clap::{Args, Parser, Subcommand};
 use xshell::Shell;
 
 /// The baseline of the benchmark.
-const LAST_RELEASE_COMMIT: &str = "8bf89ef6";
+const LAST_RELEASE_COMMIT: &str = "688f0d7f";
 
 /// Builds, serves, tests and measures Highwater.
 ///

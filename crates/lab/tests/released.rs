@@ -37,6 +37,7 @@ const R56E80974: &str = include_str!("released/56e80974/links.txt");
 const R425C4BB1: &str = include_str!("released/425c4bb1/links.txt");
 const AA7FB9C6: &str = include_str!("released/aa7fb9c6/links.txt");
 const R8BF89EF6: &str = include_str!("released/8bf89ef6/links.txt");
+const R688F0D7F: &str = include_str!("released/688f0d7f/links.txt");
 
 /// The sentences of `ddd2747` that were corrected, and what they are now. A stop is now measured as
 /// the application experiences it, and the full verdict gives the answer's figure. The other
@@ -951,4 +952,110 @@ fn a_live_link_of_8bf89ef6_keeps_the_reply_to_its_flip() {
 
     let reply = live.flip_reply(&Text::english()).join(" ");
     assert!(reply.contains("10.2 s instead of 7.5 s"), "{reply}");
+}
+
+#[test]
+fn the_incident_of_688f0d7f_opens_from_every_source() {
+    let open = |name| Session::from_link(link(R688F0D7F, name));
+    let saved = open_saved_file("688f0d7f/saved.hw");
+    let answer = saved.result().answer();
+    assert_eq!(answer.data.lost_records(), [8, 9, 10, 11, 12, 13]);
+    assert_eq!((answer.writes.delay().0 + 50) / 100, 91);
+    let public = saved.scenario().with_public_title();
+    assert_eq!(public.title, "五个副本：leader 崩溃 #7");
+
+    let history: serde_json::Value =
+        serde_json::from_str(include_str!("released/688f0d7f/history.json")).unwrap();
+    for with_comments in [
+        open("Share's link, with comments and tab=script"),
+        open_saved_file("688f0d7f/windows-utf16.hw"),
+        Session::from_link(history["state"].as_str().unwrap()),
+    ] {
+        assert_eq!(with_comments.text(), saved.text());
+    }
+
+    for without_comments in [
+        open("the address bar at the same moment"),
+        open_saved_file("688f0d7f/traffic.json"),
+    ] {
+        assert_eq!(without_comments.scenario().with_public_title(), public);
+    }
+
+    for figure in [
+        open_saved_file("688f0d7f/charts.png"),
+        paste(include_str!("released/688f0d7f/snippet.html")),
+    ] {
+        assert_eq!(**figure.scenario(), public);
+        assert_eq!(views::timeline_view(&figure), TimelineView::Charts);
+        assert_eq!(attribute(&opened_figure(&figure), "answer"), "short");
+    }
+
+    for pair in [
+        open("a comparison"),
+        open_saved_file("688f0d7f/comparison.svg"),
+        paste(include_str!("released/688f0d7f/snippet-comparison.html")),
+    ] {
+        assert_only_run_a_loses(&pair, 8..=13);
+        let b = pair.compared().unwrap().result.answer();
+        assert_eq!((b.writes.delay().0 + 50) / 100, 126);
+    }
+}
+
+#[test]
+fn the_worked_example_of_688f0d7f_opens_from_every_source() {
+    let saved = open_saved_file("688f0d7f/worked.hw");
+    assert_eq!(saved.result().answer().data, Data::NothingLost);
+    let cluster = saved.result().run.last().cluster();
+    assert_eq!(cluster.acting_leader().unwrap().hw().0, 13);
+
+    let own = "a figure's own link, with fetch-rows, broker-names and scene-titles";
+    for figure in [
+        Session::from_link(link(R688F0D7F, own)),
+        paste(link(R688F0D7F, "the plain iframe of that figure")),
+        open_saved_file("688f0d7f/story.svg"),
+        paste(include_str!("released/688f0d7f/snippet-worked.html")),
+        paste(include_str!("released/688f0d7f/snippet-iframe.html")),
+    ] {
+        assert_eq!(figure.scenario(), saved.scenario());
+        let options = opened_figure(&figure);
+        assert_eq!(attribute(&options, "fetch-rows"), "each");
+        assert_eq!(attribute(&options, "broker-names"), "1:L,2:F1,3:F2");
+        assert_eq!(
+            options.figure.scene_titles,
+            [
+                "",
+                "L appends three records",
+                "",
+                "",
+                "",
+                "F2 报告：HW = 13"
+            ]
+        );
+    }
+}
+
+#[test]
+fn the_flipped_links_of_688f0d7f_keep_their_replies() {
+    let live = "Open in the lab, from the widget of snippet-buttons.html: Stall on broker 2, Crash on the leader, then acks flipped from 1 to all";
+    let still = "shared after acks was flipped from 1 to all, without live play";
+    for (name, at, is_live, durations) in [
+        (live, 25_200, true, "11.1 s instead of 7.5 s"),
+        (still, 4_001, false, "12.6 s instead of 9.1 s"),
+    ] {
+        let session = Session::from_link(link(R688F0D7F, name));
+        assert_eq!((session.playhead().at.0, session.is_live()), (at, is_live));
+        assert!(session.result().answer().data.lost_records().is_empty());
+
+        let reply = session.flip_reply(&Text::english()).join(" ");
+        assert!(reply.contains(durations), "{reply}");
+    }
+}
+
+#[test]
+fn the_breakable_figure_of_688f0d7f_opens() {
+    let figure = paste(include_str!("released/688f0d7f/snippet-buttons.html"));
+    assert_eq!(figure.scenario().settings.acks, Acks::Leader);
+    let options = opened_figure(&figure);
+    assert_eq!(attribute(&options, "buttons"), "crash,pause");
+    assert_eq!(attribute(&options, "show"), "acks,lag,visibility");
 }

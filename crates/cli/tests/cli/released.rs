@@ -1,5 +1,5 @@
-//! The commands still read the files that 0.2.0 and 0.2.1 saved, and keep the keys and types of
-//! their JSON. Apart from the answer, both releases wrote the same JSON files.
+//! The commands still read the files that 0.2.0, 0.2.1 and 0.3.0 saved, and keep the keys and types
+//! of their JSON. A file that several releases wrote alike is stored once.
 
 use serde_json::{Value, json};
 
@@ -33,6 +33,11 @@ fn every_form_of_the_saved_script_has_its_title_and_its_answer() {
             "팔로워가 멈춘 뒤의 장애 #42",
             include_str!("answer-8bf89ef6.json"),
         ),
+        (
+            "688f0d7f",
+            "五个副本：leader 崩溃 #7",
+            include_str!("answer-688f0d7f.json"),
+        ),
     ] {
         let released = parse(answer);
         for name in ["saved.hw", "windows-utf16.hw", "traffic.json"] {
@@ -49,7 +54,11 @@ fn every_form_of_the_saved_script_has_its_title_and_its_answer() {
 
 #[test]
 fn the_other_scripts_run() {
-    for (release, title) in [("aa7fb9c6", "=SUM(A1)"), ("8bf89ef6", "Ticket #42 in C#")] {
+    for (release, title) in [
+        ("aa7fb9c6", "=SUM(A1)"),
+        ("8bf89ef6", "Ticket #42 in C#"),
+        ("688f0d7f", "R&D <draft> \"two\" #3"),
+    ] {
         assert_eq!(run(&format!("{release}/title.hw"))["title"], title);
         let worked = run(&format!("{release}/worked.hw"));
         assert_eq!(worked["answer"]["lost"], json!([]));
@@ -86,4 +95,13 @@ fn an_import_keeps_its_keys_and_its_risk() {
     let now = json_of("import", line, "");
     assert_has_shape(&now, &released, "import");
     assert_eq!(now["answer"], "risk");
+}
+
+#[test]
+fn an_import_with_a_note_keeps_its_keys_and_stays_unknown() {
+    let released = parse(include_str!("import-688f0d7f.json"));
+    let line = "crates/cli/tests/cli/describe-688f0d7f.txt --stop 2 --base https://example.org/";
+    let now = json_of("import", line, "");
+    assert_has_shape(&now, &released, "import");
+    assert_eq!(now["answer"], "unknown");
 }

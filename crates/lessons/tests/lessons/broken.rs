@@ -386,6 +386,22 @@ fn a_folder_of_8bf89ef6_keeps_its_questions_and_its_experiment() {
 }
 
 #[test]
+fn a_folder_of_688f0d7f_keeps_its_questions_and_its_experiment() {
+    let recordings = [
+        "not-enough-replicas-before-append.elr",
+        "rf2-min-isr-3-capped",
+    ];
+    let course = load_released("688f0d7f", "min-isr-is-a-threshold", &recordings);
+    let pages = course.pages(&Text::english());
+    let lesson = lessons(&pages).next().unwrap();
+    let asks = lesson.steps.iter().map(|it| it.prediction.is_some());
+    assert!(asks.eq([false, true, true, false, true, false]));
+
+    let solved = lesson.experiment.as_ref().unwrap().setup.solved_session();
+    assert!(solved.result().answer().writes.needs_repair());
+}
+
+#[test]
 fn a_folder_of_653ca528_loads_without_warnings() {
     let recordings = [
         "retry-with-idempotence",

@@ -230,6 +230,15 @@ fn progress_of_8bf89ef6_opens_whole() {
 }
 
 #[test]
+fn progress_of_688f0d7f_opens_whole() {
+    let storage = include_str!("released/storage-688f0d7f.json");
+    let storage: serde_json::Value = serde_json::from_str(storage).unwrap();
+    let progress = Progress::read(storage[STORAGE_KEY].as_str().unwrap());
+    assert_eq!(resume(&progress).0, "first-ten-minutes");
+    assert_answers(&progress, [(HW, 1, "HW 4", true), (HW, 2, "HW 6", false)]);
+}
+
+#[test]
 fn the_lesson_link_of_57cec148_leads_to_its_experiment() {
     let lesson = lesson("unclean-election");
     let address = Address::read("?step=6", "", &lesson.steps, &Text::english());
