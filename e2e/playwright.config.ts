@@ -20,6 +20,8 @@ const args = [
   ...(root ? ["--no-sandbox"] : []),
 ];
 
+const env = { ...process.env, FONTCONFIG_FILE: `${import.meta.dirname}/fonts.conf` };
+
 const skipped = process.env.HIGHWATER_FULL ? [] : [/@full/];
 const skippedOnDesktop = process.env.HIGHWATER_FULL ? [] : [/@full/, /@phone/];
 
@@ -47,7 +49,7 @@ export default defineConfig({
     timezoneId: "UTC",
     colorScheme: "light",
     screenshot: "only-on-failure",
-    launchOptions: { executablePath: process.env.HIGHWATER_CHROMIUM, args },
+    launchOptions: { executablePath: process.env.HIGHWATER_CHROMIUM, args, env },
   },
   // Title tags: @phone runs at phone size, and with --full at desktop size too; @mobile only at phone size; @full only with --full.
   projects: [
