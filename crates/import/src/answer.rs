@@ -69,6 +69,10 @@ pub enum Reason {
     UnreadOutput(Location),
     /// The command on this line may leave out containers or pods that have stopped.
     OmitsStopped(Location),
+    /// This line lists something that started within the last minute, so the ISRs may be stale.
+    RecentStart(Location),
+    /// The listing that starts on this line has fewer brokers than the description.
+    ShortListing(Location),
     /// The command on this line may have changed the cluster in a way that the output does not
     /// show.
     Changed(Location),

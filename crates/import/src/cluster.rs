@@ -107,7 +107,7 @@ impl Cluster {
             stops_abruptly: disabled.is_some(),
             troubles,
             shows_recovery: parsed.transcript.shows_recovery,
-            doubts: doubts_about_output(parsed, findings),
+            doubts: output_doubts(parsed, findings, hosts.len()),
             doubts_about_stop: parsed.transcript.doubts_about_stop(),
         }
     }
@@ -173,7 +173,7 @@ fn take_racks(parsed: &mut ParsedInput, config: &Config) -> BTreeMap<u32, Option
 }
 
 /// Why the tools' output may not show the cluster as it is. Empty if it describes no partition.
-fn doubts_about_output(parsed: &ParsedInput, findings: &[PartitionHealth]) -> Vec<Reason> {
+fn output_doubts(parsed: &ParsedInput, findings: &[PartitionHealth], hosts: usize) -> Vec<Reason> {
     if described_partitions(findings).next().is_none() {
         return Vec::new();
     }
@@ -182,7 +182,7 @@ fn doubts_about_output(parsed: &ParsedInput, findings: &[PartitionHealth]) -> Ve
         let topic = parsed.topics.get(finding.partition.topic.as_str());
         topic.is_some_and(|topic| topic.configs != ConfigVisibility::Hidden)
     });
-    parsed.transcript.doubts(shows_configs)
+    parsed.transcript.doubts(shows_configs, hosts)
 }
 
 /// Warns if a deployment has fewer brokers than `largest` (the highest replication factor and its

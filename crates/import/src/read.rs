@@ -134,6 +134,7 @@ fn read_source(
         source.text.ends_with(['\n', '\r']),
         parsed,
     );
+    line::remove_timings(&mut lines);
     let has_listing = listing::read(&mut lines, parsed);
     outage::read(&mut lines, parsed);
     completeness::read(&mut lines, parsed);

@@ -89,6 +89,10 @@ pub struct Transcript {
     pub unnamed_outage: Option<Location>,
     /// The containers that have ended without an error, and that may be brokers.
     pub clean_exits: Vec<Location>,
+    /// The first row of a listing that started within the last minute.
+    pub recent_start: Option<Location>,
+    /// Each listing of the whole cluster, with its number of brokers.
+    pub listed_brokers: Vec<(Location, usize)>,
     /// A list of the running nodes that has no broker with a replica.
     pub node_list_without_brokers: Option<Location>,
     /// Whether some output shows trouble that later output of the same kind does not.
@@ -160,9 +164,9 @@ impl Transcript {
         }
     }
 
-    /// The reasons that rule out "safe" for a running cluster. `shows_configs` is whether the input
-    /// shows each topic's configs, so that a command about configs can hide nothing.
-    pub fn doubts(&self, shows_configs: bool) -> Vec<Reason> {
+    /// The reasons that rule out "safe" for a cluster of `brokers`. `shows_configs` is whether the
+    /// input shows each topic's configs, so that a command about configs can hide nothing.
+    pub fn doubts(&self, shows_configs: bool, brokers: usize) -> Vec<Reason> {
         let matters = |kind: &OutputKind| match kind {
             OutputKind::Configs => !shows_configs,
             // Without this output, the release is an unknown setting.
@@ -189,11 +193,14 @@ impl Transcript {
 
         let has_whole_list = self.complete.contains(&OutputKind::Nodes);
         let partial_list = self.partial_node_list.filter(|_| !has_whole_list);
+        let short_listing = self.listed_brokers.iter().find(|(_, n)| *n < brokers);
         let others = [
             self.unnamed_outage.map(Reason::UnnamedOutage),
             self.change.map(Reason::Changed),
             self.unread.map(Reason::UnreadOutput),
             self.listing_without_stopped.map(Reason::OmitsStopped),
+            self.recent_start.map(Reason::RecentStart),
+            short_listing.map(|(at, _)| Reason::ShortListing(*at)),
             partial_list.map(Reason::Piped),
             self.node_list_without_brokers.map(Reason::NoBrokerListed),
         ];

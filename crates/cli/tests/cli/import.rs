@@ -156,7 +156,8 @@ fn the_manuals_guard_passes_a_healthy_cluster() {
     // Real output of the guard's two commands.
     let output = include_str!("../../../import/tests/cases/kafka43-before-kill.txt");
     let properties = "crates/import/tests/cases/good-server.properties";
-    let listing = "$ docker compose ps --all\nNAME      STATUS\nkafka-2   Up 2 hours (healthy)\n";
+    let listing = "$ docker compose ps --all\nNAME      STATUS\n\
+        kafka-1   Up 2 hours\nkafka-2   Up 2 hours (healthy)\nkafka-3   Up 2 hours\n";
     let arguments = [
         "-",
         properties,

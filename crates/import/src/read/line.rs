@@ -61,6 +61,22 @@ pub fn mark_used(lines: &mut [Line]) {
     }
 }
 
+/// Removes the lines of the shell's `time`, such as `real 0m1.912s`. That of zsh repeats the
+/// command, so it stays if nothing else shows what was run.
+pub fn remove_timings(lines: &mut Vec<Line>) {
+    let mut timed = "";
+    lines.retain(|line| {
+        let (command, times) = line.text.rsplit_once("  ").unwrap_or_default();
+        let is_zsh = times.contains("% cpu ") && timed.contains(command);
+        let (name, time) = line.text.split_once([' ', '\t']).unwrap_or_default();
+        let is_time = time.chars().all(|c| "0123456789.,ms ".contains(c));
+        if line.text.contains("time ") {
+            timed = line.text;
+        }
+        !(is_zsh || (is_time && ["real", "user", "sys"].contains(&name)))
+    });
+}
+
 /// Normalizes the text and removes ANSI escape codes.
 pub fn clean(text: &str) -> String {
     let text = normalize::text(text);

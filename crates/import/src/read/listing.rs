@@ -51,12 +51,12 @@ const CONTAINER_STATES: [&str; 10] = [
     "dead",
 ];
 
-/// Records the first row that is not healthy, and the clean exits of what may be brokers. Returns
-/// whether `lines` have a listing with a header.
+/// Records the rows that are not healthy or have just started, the clean exits of what may be
+/// brokers, and how many brokers are listed. Returns whether `lines` have a listing with a header.
 pub fn read(lines: &mut [Line], parsed: &mut ParsedInput) -> bool {
     let mut has_listing = false;
     let mut header: Option<Header> = None;
-    for line in lines {
+    for line in lines.iter_mut() {
         if let Some(found) = Header::parse(line) {
             header = found.shows_health().then_some(found);
             has_listing |= header.is_some();
@@ -85,7 +85,45 @@ pub fn read(lines: &mut [Line], parsed: &mut ParsedInput) -> bool {
             parsed.transcript.clean_exits.push(line.at);
         }
     }
+
+    // A table is a command or another line, at most one header, and the rows below it.
+    let starts_next = |above: &Line, line: &Line| above.is_read && Header::parse(line).is_some();
+    for table in lines.chunk_by(|above, line| line.is_read && !starts_next(above, line)) {
+        let mut names = Vec::new();
+        // A table of jobs has no brokers, and its durations look like ages.
+        let rows = table.iter().take_while(|it| !it.text.contains("DURATION"));
+        for row in rows.filter(|it| it.is_read || it.text.contains("Active: active")) {
+            let cells = cells::split(row.text);
+            names.extend(name_without_header(&cells).split(' ').next());
+            if cells.iter().any(|cell| is_recent(cell.text)) {
+                parsed.transcript.recent_start.get_or_insert(row.at);
+            }
+        }
+
+        let start = table.iter().find(|it| covers_cluster(it.text));
+        if let (Some(start), [_, ..]) = (start, &names[..]) {
+            let brokers = job::count_brokers(&names);
+            parsed.transcript.listed_brokers.push((start.at, brokers));
+        }
+    }
     has_listing
+}
+
+/// Whether a line belongs to `kubectl get pods` or `compose ps`. `docker ps` covers only one host.
+fn covers_cluster(text: &str) -> bool {
+    let has = |words: &[&str]| text.split_whitespace().any(|it| words.contains(&it));
+    has(&["RESTARTS", "Running", "SERVICE", "Command"])
+        || (text.contains("compose ") && has(&["ps"]))
+}
+
+/// Whether a cell shows a start within the last minute: `Up 3 seconds`, `45s` or `7 (3s ago)`.
+/// kubectl prints `<invalid>` for a start that its own clock has not reached.
+fn is_recent(cell: &str) -> bool {
+    let last = cell.rsplit(['(', ';']).next().unwrap_or_default();
+    let age = last.trim().trim_end_matches(')').trim_end_matches(" ago");
+    let seconds = age.strip_suffix('s').and_then(|it| it.parse::<u32>().ok());
+    let counts_seconds = cell.contains(" second") && !cell.contains("Exited");
+    counts_seconds || seconds.is_some_and(|it| it <= 60) || age == "<invalid>"
 }
 
 struct Header<'a> {

@@ -193,6 +193,7 @@ fn wrapped_command<'a, 'b>(words: &'a [&'b str]) -> Option<&'a [&'b str]> {
     match words {
         [first, rest @ ..] if is_assignment(first) => Some(rest),
         ["sudo", rest @ ..] => Some(skip_options(rest, &["-u", "-iu"])),
+        ["time" | "/usr/bin/time", rest @ ..] if !rest.is_empty() => Some(skip_options(rest, &[])),
         ["ssh", rest @ ..] => skip_options(rest, &["-i", "-l", "-o", "-p", "-F", "-J"]).get(1..),
         [tool, rest @ ..] if CONTAINER_TOOLS.contains(tool) => match container_action(rest) {
             ["exec", rest @ ..] => skip_options(rest, &["-e", "-u", "-w", "--user"]).get(1..),

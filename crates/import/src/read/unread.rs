@@ -1,6 +1,5 @@
-//! Finds output that no reader understood. It may show any trouble, so it rules out "safe".
-//!
-//! Output is the text below a typed command, or below the first description of a partition.
+//! Finds text that no reader understood. It may show any trouble, so beside a description of
+//! partitions it rules out "safe".
 
 use std::collections::BTreeMap;
 
@@ -9,18 +8,18 @@ use super::mention;
 use crate::location::Location;
 use crate::parsed_input::ParsedInput;
 
-/// Phrases, separated by `|`, of the notices of the JVM, Kafka's tools, Docker, kubectl and ssh,
-/// and of systemd's lines about a unit that runs.
+/// Phrases, separated by `|`, of the notices of the JVM, Kafka's tools, Docker, kubectl, ssh and
+/// GNU time, and of systemd's lines about a unit that runs.
 const HARMLESS_PHRASES: &str = "Picked up JAVA_|Picked up _JAVA_|Picked up JDK_|VM warning:|\
     s][warning][|llegal reflective access|llegal access operations|Please consider reporting this|\
     sun.misc.Unsafe|estricted method|java.lang.System::|--enable-native-access|SLF4J|log4j:WARN|\
     Log4j 2.x|tools-log4j2.yaml|deprecated|DEPRECATED|isn't a known config|are not used yet|\
-    limitations in metric names|Created topic|Completed updating|is obsole|WARN[0000]|\
+    limitations in metric names|Created topic|Completed updating|is obsole|WARN[0000]|Last login|\
     variable is not set|Found orphan containers|Emulate Docker CLI|What's next|Try Docker Debug|\
     Learn more at https://docs.docker|Defaulted container|Defaulting container|use a TTY|\
     containers in this pod|Permanently added|Pseudo-terminal will not|[sudo] password for|\
     .service - |  Loaded: loaded|Active: active (running)|loaded active running| Main PID: |\
-    CGroup: /|  Tasks: |  Memory: |     CPU: |   Docs: |    └─|    ├─";
+    CGroup: /|  Tasks: |  Memory: |     CPU: |   Docs: |    └─|    ├─|maxresident)k|)pagefaults ";
 
 /// Text, besides the replication settings, that shows a config, a program or kcat's JSON.
 const CONFIG_MARKERS: &str = "apiVersion: services: spring: spring. bootstrap.servers broker.id= \
@@ -31,18 +30,16 @@ const CONFIG_MARKERS: &str = "apiVersion: services: spring: spring. bootstrap.se
 /// Records the first unread line. The tools' readers have blanked or marked their `lines`, and
 /// `commands` has each typed command with the number of harmless lines that it prints.
 pub fn find(lines: &[Line], mut commands: BTreeMap<Location, usize>, parsed: &mut ParsedInput) {
-    let described = parsed.partitions.iter().filter(|(_, it)| !it.from_log);
-    let first_description = described.map(|(at, _)| *at).min();
     let is_left = |line: &Line| !line.text.is_empty() && !line.is_read;
-    // A config that is a file of its own may have any syntax.
     let is_config_file = lines.iter().all(is_left) && lines.iter().any(shows_config);
 
     // A prompt of two lines repeats the line above the first command.
     let first_command = commands.keys().next().copied();
     let above = lines.windows(2).find(|it| Some(it[1].at) == first_command);
-    let above = above.filter(|it| Some(it[0].at) < first_description);
+    let above = above.filter(|it| parsed.partitions.iter().all(|(at, _)| it[0].at < *at));
     let prompt = above.map_or("", |it| it[0].text);
-    let is_prompt = |line: &Line| line.text == prompt && prompt.contains(['~', '@']);
+    let shows_directory = prompt.contains('~') || (prompt.contains('@') && prompt.contains('/'));
+    let is_prompt = |line: &Line| line.text == prompt && shows_directory && !line.is_log();
 
     let blocks = lines.chunk_by(|a, b| a.section == b.section && is_left(a) == is_left(b));
     for block in blocks.filter(|block| is_left(&block[0])) {
@@ -52,19 +49,15 @@ pub fn find(lines: &[Line], mut commands: BTreeMap<Location, usize>, parsed: &mu
         let is_nested = block.iter().any(nests);
 
         for line in block.iter().filter(|it| !is_harmless(it) && !is_prompt(it)) {
-            let is_in_config =
-                is_config_file || (is_config && is_config_syntax(line, margin, is_nested));
-            let is_unread = match commands.range_mut(..line.at).next_back() {
-                _ if is_in_config && !line.is_log() => false,
-                Some((_, harmless @ 1..)) if !line.is_log() => {
-                    *harmless -= 1;
-                    false
-                }
-                Some(_) => true,
-                None => first_description.is_some_and(|first| first <= line.at),
+            let is_in_config = if is_config_file {
+                is_file_syntax(line, is_nested)
+            } else {
+                is_config && is_config_syntax(line, margin, is_nested)
             };
-            if is_unread {
-                return parsed.transcript.add_unread(line.at);
+            match commands.range_mut(..line.at).next_back() {
+                _ if is_in_config && !line.is_log() => {}
+                Some((_, harmless @ 1..)) if !line.is_log() => *harmless -= 1,
+                _ => return parsed.transcript.add_unread(line.at),
             }
         }
     }
@@ -89,13 +82,26 @@ fn shows_config(line: &Line) -> bool {
     !line.is_log() && (is_setting || CONFIG_MARKERS.split(' ').any(|it| line.text.contains(it)))
 }
 
+/// Whether a line of a separate config file is neither a sentence nor a note like `kafka-3: down`.
+fn is_file_syntax(line: &Line, is_nested: bool) -> bool {
+    let text = line.text.trim_end().trim_start_matches("- ");
+    let (label, value) = text.split_once(':').unwrap_or_default();
+    let may_be_note = !value.is_empty() && !label.contains(['=', '{', '(']);
+
+    ["/*", "*/"].iter().any(|it| text.starts_with(it))
+        || (text.contains(['=', ':', ';', '{', '}', '(', ')']) && !may_be_note)
+        || is_config_syntax(&Line { text, ..*line }, 0, is_nested)
+}
+
 /// Whether a line can be part of a config or a program, unlike `kafka-3: down` or `state: failed`.
 fn is_config_syntax(line: &Line, margin: usize, is_nested: bool) -> bool {
     let text = line.text.trim().trim_start_matches("export ");
     let (key, _) = text.split_once(['=', ':']).unwrap_or_default();
     let is_name = key.starts_with(char::is_alphabetic) && !key.trim_end().contains(' ');
     let is_word = key.starts_with(char::is_lowercase) && !key.contains(char::is_numeric);
-    let is_key = key.contains(['.', '_']) || (is_word && is_nested);
+    let is_numbered = |part: &str| part.ends_with(char::is_numeric);
+    let is_host = text[key.len()..].starts_with(':') && key.split(['.', '_']).any(is_numbered);
+    let is_key = (key.contains(['.', '_']) && !is_host) || (is_word && is_nested);
     let is_code = text.contains(['{', '%']) || text.contains("= ");
     let is_import = text.starts_with("import ") || text.starts_with("from kafka");
 

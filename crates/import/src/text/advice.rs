@@ -175,6 +175,8 @@ pub fn advice_for_reason(text: &Text, report: &ImportReport, reason: &Reason) ->
         }
         Reason::UnreadOutput(_) => say!(text, ImportNextUnreadOutput),
         Reason::OmitsStopped(_) => say!(text, ImportNextListAll),
+        Reason::RecentStart(_) => say!(text, ImportNextWait),
+        Reason::ShortListing(_) => say!(text, ImportNextCountBrokers),
         Reason::Changed(_) => say!(text, ImportNextFreshOutput),
         Reason::UnnamedOutage(_) => say!(text, ImportNextReachable),
         Reason::UnnamedLag => say!(text, ImportNextReplication),

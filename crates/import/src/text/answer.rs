@@ -138,6 +138,8 @@ pub fn describe_reason(text: &Text, report: &ImportReport, reason: &Reason) -> S
         Reason::NoOutput(at) => say!(text, ImportNoOutput, place = place(at)),
         Reason::UnreadOutput(at) => say!(text, ImportUnreadOutput, place = place(at)),
         Reason::OmitsStopped(at) => say!(text, ImportOmitsStopped, place = place(at)),
+        Reason::RecentStart(at) => say!(text, ImportRecentStart, place = place(at)),
+        Reason::ShortListing(at) => say!(text, ImportShortListing, place = place(at)),
         Reason::Changed(at) => say!(text, ImportChanged, place = place(at)),
         Reason::UnnamedOutage(at) => say!(text, ImportUnnamedOutage, place = place(at)),
         Reason::NoBrokerListed(at) => say!(text, ImportNoBrokerListed, place = place(at)),

@@ -12,12 +12,15 @@ const IN_TROUBLE: &str = "stop=2 | Unknown | UnnamedOutage";
 
 /// The output of several tools, with `{}` for the state of one broker.
 const LISTINGS: [&str; 5] = [
-    "$ docker compose ps --all\nNAME      STATUS\nkafka-1   Up 2 hours\nkafka-3   {}\n",
+    "$ docker compose ps --all\nNAME      STATUS\nkafka-1   Up 2 hours\nkafka-2   Up 2 hours\nkafka-3   {}\n",
     "$ sudo docker compose -f prod.yml ps -a\n\
      NAME      COMMAND        SERVICE   STATUS   PORTS\n\
+     kafka-1   \"/etc/run…\"   kafka-1   Up   9092/tcp\n\
+     kafka-2   \"/etc/run…\"   kafka-2   Up   9092/tcp\n\
      kafka-3   \"/etc/run…\"   kafka-3   {}   9092/tcp\n",
     "$ docker-compose ps -a\n  Name      Command     State     Ports\n------------------\n\
-     kafka_1   /etc/run   Up   9092/tcp,\n                 9093/tcp\nkafka_3   /etc/run   {}\n",
+     kafka_1   /etc/run   Up   9092/tcp,\n                 9093/tcp\n\
+     kafka_2   /etc/run   Up\nkafka_3   /etc/run   {}\n",
     "$ podman ps -a\nCONTAINER ID   IMAGE   CREATED   STATUS   PORTS   NAMES\n\
      0a1b2c3d4e5f   example/broker   2 days ago   {}      kafka-3\n",
     "$ docker container ls -a --format 'table {{.Names}}\\t{{.Status}}'\nNAMES\tSTATUS\nkafka-3\t{}\n",
@@ -37,6 +40,14 @@ fn described() -> String {
     format!("$ kafka-topics.sh --bootstrap-server localhost:9092 --describe\n{output}")
 }
 
+/// Checks that a line above the description shows no outage, and only that nothing has read it.
+#[track_caller]
+fn check_only_unread(line: &str) {
+    let report = import(&format!("{line}\n{}", described()));
+    let reasons = assess_shutdown(&report, &[2]).assessment.reasons;
+    assert_matches!(reasons[..], [Reason::UnreadOutput(_)], "{line}");
+}
+
 #[test]
 fn a_healthy_listing_changes_nothing() {
     for listing in LISTINGS {
@@ -45,8 +56,10 @@ fn a_healthy_listing_changes_nothing() {
         }
     }
     for listing in [
-        "$ docker compose ps -a\nNAME         STATUS\nkafka-init   Exited (0) 2 hours ago\n",
+        "$ docker compose ps -a\nNAME         STATUS\nkafka-init   Exited (0) 2 hours ago\n\
+         kafka-1      Up\nkafka-2      Up\nkafka-3      Up\n",
         "$ kubectl get pods -A\nNAMESPACE   NAME   READY   STATUS   RESTARTS   AGE\n\
+         kafka   kafka-1   1/1   Running   0   9d\nkafka   kafka-2   1/1   Running   0   9d\n\
          kafka   kafka-3   1/1   Running   4 (2d ago)   9d\n",
         "$ docker compose ls --all\nNAME   STATUS       CONFIG FILES\nshop   running(3)   /srv/a.yml\n",
         "$ kubectl get kafka\nNAME   REPLICAS   READY   STATUS\nkafka   3   3   RUNNING\n",
@@ -95,7 +108,7 @@ fn any_other_state_rules_out_a_safe_stop() {
 #[test]
 fn pods_and_services_must_be_running() {
     for (state, case) in [
-        ("kafka-3   1/1   Running   0   9d", SAFE),
+        (pods("kafka-1 kafka-2 kafka-3").as_str(), SAFE),
         ("kafka-3   1/1   Unknown   0   9d", IN_TROUBLE),
         ("kafka-3   1/2   Running   0   9d", IN_TROUBLE),
         ("  Active: active (running) since Mon", SAFE),
@@ -122,18 +135,23 @@ fn pods_and_services_must_be_running() {
             IN_TROUBLE,
         ),
         ("kafka is not running.", IN_TROUBLE),
-        ("pgrep java || echo \"kafka is not running\"", SAFE),
         (
             "WARN Removing server k3:9092 from bootstrap.servers as DNS resolution failed for k3",
             IN_TROUBLE,
         ),
-        ("orders-dead-letter", SAFE),
-        ("topic: failed", SAFE),
-        ("topic: orders-failed", SAFE),
-        ("Messages that were retried and failed", SAFE),
         ("# kafka3: failed", SAFE),
     ] {
         check(case, &format!("{state}\n{}", described()));
+    }
+
+    for line in [
+        "pgrep java || echo \"kafka is not running\"",
+        "orders-dead-letter",
+        "topic: failed",
+        "topic: orders-failed",
+        "Messages that were retried and failed",
+    ] {
+        check_only_unread(line);
     }
 }
 
@@ -160,8 +178,12 @@ fn a_line_which_says_that_a_node_ended_counts_wherever_it_is() {
     for line in [
         "shop-kafka-init-1 exited with code 0",
         "[2026-03-01 03:12:44,101] INFO [ReplicaFetcher replicaId=1, leaderId=2] Shutting down (kafka.server.ReplicaFetcherThread)",
-        "$ docker logs kafka-1 | grep killed",
         "Can we shut down broker 2?",
+    ] {
+        check_only_unread(line);
+    }
+    for line in [
+        "$ docker logs kafka-1 | grep killed",
         "# The broker is stopped for upgrades",
         "controlled.shutdown.enable=true",
     ] {
@@ -293,7 +315,7 @@ fn a_ready_column_must_say_that_everything_is_ready() {
 #[test]
 fn only_the_state_column_shows_health() {
     for listing in [
-        "NAME   SERVICE   STATUS\nshop-1   running   {}\n",
+        "NAME   SERVICE   STATUS\nkafka-1   a   Up\nkafka-2   b   Up\nkafka-3   running   {}\n",
         "NAME   STATUS\n<masked>   {}\n",
         "NAME   COMMAND   STATUS   PORTS\nkafka-3   \"sh -c '  run…\"   {}\n",
         "NAMES     COMMAND   STATUS\nkafka-3             {}\n",
@@ -305,7 +327,8 @@ fn only_the_state_column_shows_health() {
 
 #[test]
 fn a_job_is_known_by_its_service_or_by_the_last_word_of_its_name() {
-    let service = "NAME   SERVICE   STATUS\nshop-init   {}   Exited (0) 1 hour ago\n";
+    let service = "NAME   SERVICE   STATUS\nshop-init   {}   Exited (0) 1 hour ago\n\
+        kafka-1   a   Up\nkafka-2   b   Up\nkafka-3   c   Up\n";
     let container = "NAME   STATUS\n{}   Exited (0) 1 hour ago\n";
     let pod = "NAME   READY   STATUS\n{}   0/1   Completed\n";
     for (listing, job, broker) in [
@@ -336,4 +359,123 @@ fn a_listing_hides_no_other_command() {
         let session = format!("{}$ {command}\n", described());
         check("stop=2 | Unknown | Changed", &session);
     }
+}
+
+const PODS: &str = "NAME   READY   STATUS   RESTARTS   AGE\n";
+
+fn pods(names: &str) -> String {
+    let row = |name| format!("{name}   1/1   Running   0   9d\n");
+    names.split(' ').map(row).collect()
+}
+
+#[test]
+fn nothing_may_have_started_within_the_last_minute() {
+    let pod = format!(
+        "{PODS}{}kafka-3   1/1   Running   {{}}\n",
+        pods("kafka-1 kafka-2")
+    );
+    let wide = pod
+        .replace("AGE", "AGE   IP")
+        .replace("{}", "{}   10.0.0.3");
+    let ages = [
+        "0   3s",
+        "0   59s",
+        "7 (45s ago)   9d",
+        "1 (<invalid> ago)   9d",
+    ];
+    let old_ages = ["0   61s", "0   2m3s", "7 (5m45s ago)   9d"];
+    let states = [
+        "Up 3 seconds",
+        "Up Less than a second",
+        "Up 1 second (healthy)",
+    ];
+    let old_states = ["Up About a minute", "Up 2 minutes (healthy)"];
+
+    let mut cases = vec![
+        (pod.replace(PODS, ""), &ages[..], &old_ages[..]),
+        (pod, &ages, &old_ages),
+        (wide, &ages, &old_ages),
+        ("zookeeper {}\n".to_owned(), &states, &old_states),
+        (
+            "  Active: active (running) since Fri 2027-01-08 09:41:09 UTC; {} ago\n".to_owned(),
+            &["3s", "59s"],
+            &["1min 3s", "2 days"],
+        ),
+    ];
+    cases.extend(LISTINGS.map(|it| (it.to_owned(), &states[..], &old_states[..])));
+    for (listing, recent, old) in cases {
+        for value in recent {
+            check_everywhere(
+                "stop=2 | Unknown | RecentStart",
+                &listing.replace("{}", value),
+            );
+        }
+        for value in old {
+            let text = described() + &listing.replace("{}", value);
+            check(SAFE, &text);
+        }
+    }
+
+    let jobs = "NAME   STATUS   COMPLETIONS   DURATION   AGE\ntopics   Complete   1/1   5s   9d\n";
+    check_everywhere(SAFE, jobs);
+}
+
+#[test]
+fn a_listing_of_the_cluster_must_have_every_broker() {
+    const SHORT: &str = "stop=2 | Unknown | ShortListing";
+    let containers = |names: &str| {
+        let row = |name| format!("{name}   Up 2 hours\n");
+        names.split(' ').map(row).collect::<String>()
+    };
+
+    for (two, third, others) in [
+        (
+            "kafka1 kafka2",
+            "kafka3",
+            "kafka-ui kafka-connect-0 zookeeper-1",
+        ),
+        (
+            "kafka-kafka-1-1 kafka-kafka-2-1",
+            "kafka-kafka-3-1",
+            "kafka-zk-1 kafka-init-kafka-1",
+        ),
+        (
+            "a-broker-0 a-broker-1",
+            "a-broker-2",
+            "a-kafka-controller-3 a-kafka-exporter-x7k2p",
+        ),
+        (
+            "kafka-controller-0 kafka-controller-1",
+            "kafka-controller-2",
+            "nginx-controller-0",
+        ),
+        (
+            "a-pool-a-0 a-pool-b-1",
+            "a-pool-b-2",
+            "a-entity-operator-5d8f7c9b4-x7k2p",
+        ),
+    ] {
+        for (case, names) in [
+            (SHORT, format!("{two} {others}")),
+            (SAFE, format!("{two} {others} {third}")),
+        ] {
+            let (pods, containers) = (pods(&names), containers(&names));
+            check_everywhere(case, &format!("$ kubectl get pods\n{PODS}{pods}"));
+            check_everywhere(case, &format!("SERVICE   STATUS\n{containers}"));
+            check_everywhere(
+                case,
+                &format!("$ docker compose ps -a\nNAME   STATUS\n{containers}"),
+            );
+            check(case, &(described() + &pods));
+            // One host need not run every broker.
+            check_everywhere(
+                SAFE,
+                &format!("$ docker ps -a\nNAMES   STATUS\n{containers}"),
+            );
+        }
+    }
+
+    let whole = format!("{PODS}{}", pods("kafka-1 kafka-2 kafka-3"));
+    check_everywhere(SHORT, &format!("{whole}{PODS}{}", pods("kafka-1 kafka-2")));
+    check_everywhere(SHORT, "$ docker compose ps -a\nNAME   SERVICE   STATUS\n");
 }

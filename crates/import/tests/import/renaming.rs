@@ -92,7 +92,11 @@ proptest! {
             ("1,2,3", "kafka-init", finished, Safe),
             ("1,2", "kafka-3", running, Risk),
         ] {
-            let text = format!("{DESCRIPTION}{listing}")
+            // A listing of the cluster needs a row for each broker.
+            let row = listing.lines().last().unwrap_or_default().replace("<project>", "shop");
+            let others = ["broker-1", "broker-2", "broker-3"]
+                .map(|name| row.replace("<service>", name).replace("<state>", running) + "\n");
+            let text = format!("{DESCRIPTION}{listing}{}", others.concat())
                 .replace("<project>", &project)
                 .replace("<topic>", &topic)
                 .replace("<host>", &host)

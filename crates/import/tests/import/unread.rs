@@ -1,6 +1,6 @@
 //! Beside a description, "safe" needs all output to have been read.
 
-use highwater_import::{Reason, assess_shutdown};
+use highwater_import::{Location, Reason, Source, assess_shutdown};
 
 use crate::cases::{check, read};
 use crate::support::import;
@@ -63,7 +63,7 @@ fn the_output_of_a_command_must_be_read_wherever_it_is() {
 }
 
 #[test]
-fn text_below_a_description_must_be_read() {
+fn text_beside_a_description_must_be_read() {
     for (before, text) in [
         ("", LOG),
         ("", "Can we stop broker 2?"),
@@ -101,10 +101,73 @@ fn text_below_a_description_must_be_read() {
         ),
     ] {
         check_unread(&format!("{}{before}", description()), text);
+        check_unread(before, &format!("{text}\n{}", description()));
+    }
+}
+
+#[test]
+fn a_config_file_may_have_any_syntax_but_no_sentence_or_note() {
+    let with_file = |text: &str| {
+        let sources = [description().as_str(), text].map(|text| Source {
+            name: String::new(),
+            text: text.into(),
+        });
+        let swapped = [sources[1].clone(), sources[0].clone()];
+        [sources, swapped].map(|sources| {
+            let report = highwater_import::import(&sources, &[]).expect("a report");
+            assess_shutdown(&report, &[2]).assessment.reasons
+        })
+    };
+
+    for file in [
+        "# Broker 1\nnode.id=1\nlisteners=PLAINTEXT://:9092\nretries=3\nfoo=a: b\n",
+        "name: shop\nspring:\n  kafka:\n    producer:\n      acks: all\n",
+        "/* Sends orders.\n*/\nimport os\np = KafkaProducer(acks='all')\np.flush()\n",
+    ] {
+        assert_eq!(with_file(file), [[], []], "{file}");
+
+        let line = file.lines().count() + 1;
+        for note in [
+            LOG,
+            "Broker 3 has no disk left",
+            "kafka-3: down",
+            "- kafka-3: down",
+            "kafka3.example.com: down (since 09:41)",
+            "WARNING: the disk of broker 3 is full",
+        ] {
+            for (reasons, source) in with_file(&format!("{file}{note}\n")).iter().zip([1, 0]) {
+                let unread = Reason::UnreadOutput(Location { source, line });
+                assert!(reasons.contains(&unread), "{note}: {reasons:?}");
+            }
+        }
+    }
+}
+
+#[test]
+fn time_is_a_wrapper_and_its_lines_are_notices() {
+    let zsh = format!("{QUERY}  2.41s user 0.19s system 135% cpu 1.912 total\n");
+    for (time, lines) in [
+        ("time", "\nreal\t0m1.912s\nuser\t0m2,410s\nsys\t0m0.188s"),
+        ("time -p", "real 1.91\nuser 2.41\nsys 0.18\n"),
+        ("time", &zsh),
+        (
+            "sudo /usr/bin/time",
+            "2.41user 0.18system 0:01.91elapsed 135%CPU (0avgtext+0avgdata 9120maxresident)k\n\
+             0inputs+64outputs (0major+100minor)pagefaults 0swaps\n",
+        ),
+    ] {
+        for prompt in PROMPTS.into_iter().chain([""]) {
+            let session = format!("{prompt}{time} {QUERY}\n{}{lines}", description());
+            check_safe(&session);
+        }
+
+        let stop = format!("$ {time} docker stop kafka-3\n$ {QUERY}\n{}", description());
+        check("stop=2 | Unknown | Changed", &stop);
     }
 
-    let below = "healthy-describe.txt stop=2 | Safe | no-warnings";
-    check(below, "Our staging cluster, from this morning:\nacks=all\n");
+    check_unread(&description(), "user kafka cannot write");
+    let untyped = "docker stop kafka-3  0.01s user 0.01s system 1% cpu 1.2 total\n";
+    check("| Unknown | Changed", &(description() + untyped));
 }
 
 #[test]

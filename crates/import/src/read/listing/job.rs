@@ -1,4 +1,4 @@
-//! Recognizes the names of one-off jobs, such as `kafka-init`, which are meant to end.
+//! Tells brokers by their names from one-off jobs, such as `kafka-init`, which are meant to end.
 
 const VERBS: [&str; 6] = ["init", "setup", "create", "provision", "migrate", "seed"];
 const NOUNS: [&str; 10] = [
@@ -16,6 +16,25 @@ const NOUNS: [&str; 10] = [
 const SERVER_WORDS: [&str; 5] = ["kafka", "broker", "controller", "node", "zookeeper"];
 const SEPARATORS: [char; 4] = ['-', '_', '.', '/'];
 
+/// Counts the names whose last word shows a broker, unlike `kafka-ui`. Strimzi's examples end in
+/// `pool-a` and `dual-role`. Controllers count only if nothing else does.
+pub fn count_brokers(names: &[&str]) -> usize {
+    let is_word = |it: &&str| it.len() > 1 && !is_random(it) && it.parse::<u32>().is_err();
+    let mut brokers = 0;
+    let mut controllers = 0;
+    for name in names {
+        let mut words = name.split(SEPARATORS).filter(is_word);
+        let last = words.next_back().unwrap_or_default();
+        match last.trim_end_matches(char::is_numeric) {
+            _ if words.any(|word| is_verb(word, name)) => {}
+            "kafka" | "broker" | "brokers" | "pool" | "role" => brokers += 1,
+            "controller" | "node" if name.contains("kafka") => controllers += 1,
+            _ => {}
+        }
+    }
+    if brokers == 0 { controllers } else { brokers }
+}
+
 /// Whether a Compose service is a job, such as `kafka-topics` or `init-kafka`. A numbered service is
 /// more likely a broker.
 pub fn is_service(name: &str) -> bool {
@@ -29,10 +48,14 @@ pub fn is_container(name: &str) -> bool {
     ends_in_job_word(without_suffix(name, |word| word.parse::<u32>().is_ok()))
 }
 
-/// Whether a pod is a job's. Kubernetes appends five random characters, without vowels.
+/// Whether a pod is a job's.
 pub fn is_pod(name: &str) -> bool {
-    let is_random = |word: &str| word.len() == 5 && !word.contains(['a', 'e', 'i', 'o', 'u']);
-    ends_in_job_word(without_suffix(name, is_random))
+    ends_in_job_word(without_suffix(name, |it| it.len() == 5 && is_random(it)))
+}
+
+/// Kubernetes appends five or more random characters to a pod's name, without vowels.
+fn is_random(word: &str) -> bool {
+    word.len() >= 5 && !word.contains(['a', 'e', 'i', 'o', 'u'])
 }
 
 fn without_suffix(name: &str, is_suffix: impl Fn(&str) -> bool) -> &str {
