@@ -1,5 +1,6 @@
 import type { Page } from "@playwright/test";
 import { expectAccessible } from "../helpers/axe";
+import { button } from "../helpers/lab";
 import { expect, fits, open, ready, test } from "../helpers/page";
 
 const DESCRIBE = `Topic: parcels PartitionCount: 1 ReplicationFactor: 2 Configs:
@@ -308,4 +309,72 @@ test("the question for the voters has answers for separate controllers and ZooKe
     await expect(answer(page)).toContainText(result, ANALYSIS);
     await page.getByRole("button", { name: "Undo my changes" }).click();
   }
+});
+
+test("a verdict is gone as soon as its input changes", async ({ page }) => {
+  await open(page, "import/en/");
+  const findings = page.getByRole("region", { name: "Findings" });
+  const atRisk = description("orders", "1,2");
+  // The worker never answers again, so the page stays as it is during a check.
+  const holdAnswers = () => page.evaluate(() => Object.assign(Worker.prototype, { postMessage: () => {} }) && null);
+  const field = page.getByRole("textbox", { name: "acks" });
+
+  for (const change of [() => box(page).fill(atRisk), () => field.fill("1").then(() => field.press("Enter"))]) {
+    await box(page).fill(description("orders", "1,2,3"));
+    await expect(findings.getByText("Safe", { exact: true })).toBeVisible(ANALYSIS);
+    await holdAnswers();
+    await change();
+    await expect(findings).toHaveText(/^Checking/);
+    await expect(findings.getByRole("table")).toHaveCount(0);
+    await button(page, "Clear").click();
+    await page.reload();
+  }
+});
+
+test("a paste replaces an example, unless the user has edited it", async ({ page, context }) => {
+  await context.grantPermissions(["clipboard-read", "clipboard-write"]);
+  await open(page, "import/en/");
+  const healthy = description("orders", "1,2,3");
+  await page.evaluate((text) => navigator.clipboard.writeText(text), healthy);
+
+  for (const insert of [() => page.keyboard.press("ControlOrMeta+v"), () => page.keyboard.insertText(healthy)]) {
+    await button(page, "Spring and Strimzi").click();
+    await expect(answer(page)).toContainText("acks=1 can lose", ANALYSIS);
+    await box(page).click();
+    await insert();
+    await expect(box(page)).toHaveValue(healthy);
+    await expect(answer(page)).toContainText("stays available", ANALYSIS);
+  }
+
+  await button(page, "Spring and Strimzi").click();
+  await box(page).press("Control+End");
+  await box(page).press("Enter");
+  await page.keyboard.press("ControlOrMeta+v");
+  await expect(box(page)).toHaveValue(/acks: 1.*Topic: orders/s);
+});
+
+test("an invalid correction ends when the text is replaced", async ({ page }) => {
+  await open(page, "import/en/");
+  const field = page.getByRole("textbox", { name: "acks" });
+  await box(page).fill(description("orders", "1,2,3"));
+  for (const replace of [() => box(page).fill(description("refunds", "1,2,3")), () => button(page, "An outage").click()]) {
+    await field.fill("many", ANALYSIS);
+    await field.press("Enter");
+    await expect(page.getByRole("alert")).toContainText("found “many”");
+    await replace();
+    await expect(field).toHaveValue("all", ANALYSIS);
+    await expect(page.getByRole("alert")).toHaveCount(0);
+  }
+});
+
+test("a config that is unread in the box passes as a file of its own", async ({ page }) => {
+  await open(page, "import/en/");
+  const code = 'props = dict()\nproducer = KafkaProducer(acks="all")\nproducer.flush()\n';
+  await box(page).fill(code + description("orders", "1,2,3"));
+  await expect(page.getByText("Give configs and code as separate files.")).toBeVisible(ANALYSIS);
+
+  await box(page).fill(description("orders", "1,2,3"));
+  await page.getByLabel("Add files").setInputFiles({ name: "producer.py", mimeType: "text/plain", buffer: Buffer.from(code) });
+  await expect(button(page, "Remove producer.py")).toBeVisible();
+  await expect(answer(page)).toContainText("stays available", ANALYSIS);
 });

@@ -32,7 +32,16 @@ use settings::SettingsPanel;
 pub fn ImportPage() -> impl IntoView {
     let text = use_text();
     let draft = Draft::new(text);
+    // The report of the present input. An earlier one must not stand beside it, even briefly.
     let report = RwSignal::new(None::<Arc<ImportReport>>);
+    // This one outlasts an edit, so that a setting's field keeps the focus. It ends with the text,
+    // and so does an invalid value in a field.
+    let last_report = RwSignal::new(None::<Arc<ImportReport>>);
+    Effect::watch(
+        move || draft.replaced.track(),
+        move |(), _, _| last_report.set(None),
+        false,
+    );
     // The element that holds the report's headline.
     let answer = NodeRef::<html::Div>::new();
 
@@ -45,9 +54,11 @@ pub fn ImportPage() -> impl IntoView {
 
     let job = use_job(
         move || {
+            draft.replaced.track();
+            report.set(None);
             let sources = draft.sources();
             if sources.is_empty() {
-                report.set(None);
+                last_report.set(None);
                 return None;
             }
             Some(Request::Import(sources, draft.edits.get()))
@@ -63,6 +74,7 @@ pub fn ImportPage() -> impl IntoView {
                 scroll::reveal(answer);
             }
             report.set(result.ok().map(Arc::from));
+            last_report.set(report.get_untracked());
         },
     );
 
@@ -119,9 +131,9 @@ pub fn ImportPage() -> impl IntoView {
                         <Findings report on_answer />
                     </For>
                 </section>
-                <Show when=move || report.read().is_some()>
+                <Show when=move || last_report.read().is_some()>
                     <SettingsPanel
-                        report=Signal::derive(move || report.get().unwrap_or_default())
+                        report=Signal::derive(move || last_report.get().unwrap_or_default())
                         edits=draft.edits
                     />
                 </Show>

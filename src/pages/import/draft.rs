@@ -2,7 +2,7 @@
 //!
 //! Three rules decide what an action does to it:
 //!
-//! - A paste or a file is added to the user's own input, but replaces an example.
+//! - A paste or a file is added to the user's own input, but replaces an unedited example.
 //! - An example, "Clear", a second large paste or new text in place of the whole text replaces the
 //!   user's input, and keeps it as the one backup.
 //! - Corrected settings end only when the text is replaced, and a notice then says so.
@@ -18,7 +18,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::import_handover;
 
-/// A paste or file that would grow the text box beyond this size becomes an attachment, because
+/// A paste that would grow the text box beyond this size becomes an attachment, because
 /// laying out a very long `<textarea>` freezes the page.
 pub const MAX_BOX_BYTES: usize = 100_000;
 
@@ -32,6 +32,8 @@ pub struct Draft {
     pub notice: RwSignal<Option<String>>,
     /// The user's own input, while an example, "Clear" or a large paste has replaced it.
     pub backup: RwSignal<Option<Backup>>,
+    /// Fires when the whole text is replaced.
+    pub replaced: Trigger,
     /// Whether the user has asked to select all, which an empty box cannot show.
     pub is_all_selected: StoredValue<bool>,
     /// The name of the attachment that holds a large paste, in the language of that time.
@@ -61,6 +63,7 @@ impl Draft {
             error: RwSignal::default(),
             notice: RwSignal::default(),
             backup: RwSignal::default(),
+            replaced: Trigger::new(),
             is_all_selected: StoredValue::new(false),
             paste_name: StoredValue::new(None),
             is_user_input: StoredValue::new(false),
@@ -124,6 +127,7 @@ impl Draft {
     /// Call this before the whole text of the box is replaced. The corrections and a large paste,
     /// which cannot be selected, belong to that text.
     pub fn discard_text(self) {
+        self.replaced.notify();
         let paste = self.large_paste();
         let has_edits = !self.edits.read_untracked().is_empty();
         if paste.is_none() && !has_edits {
@@ -158,22 +162,25 @@ impl Draft {
             self.discard_text();
         }
 
-        self.add(name.clone(), added);
+        let is_long = self.content.read_untracked().len() + added.len() > MAX_BOX_BYTES;
+        self.add(is_long.then(|| name.clone()), added);
         if added.len() > MAX_BOX_BYTES {
             self.paste_name.set_value(Some(name));
         }
     }
 
-    /// Adds a text to the user's input. An example is removed first, so that it cannot affect the
-    /// findings.
-    fn add(self, name: String, added: &str) {
+    /// Adds a text to the box, or as an attachment if it has a `name`. An example is removed first,
+    /// so that it cannot affect the findings.
+    fn add(self, name: Option<String>, added: &str) {
         if added.is_empty() || !self.fits_or_set_error(added.len() as u64) {
             return;
         }
 
-        self.drop_example();
+        if self.has_example() {
+            self.replace("");
+        }
         let mut content = self.content.get_untracked();
-        if content.len() + added.len() > MAX_BOX_BYTES {
+        if let Some(name) = name {
             self.attachments.write().push(Source {
                 name,
                 text: added.into(),
@@ -187,13 +194,15 @@ impl Draft {
         self.request_scroll();
     }
 
+    /// Each file stays a source of its own, because a config file may have syntax that counts as
+    /// unread text in the box.
     pub async fn add_files(self, files: gloo_file::FileList) {
         for file in files
             .iter()
             .take_while(|file| self.fits_or_set_error(file.size()))
         {
             match gloo_file::futures::read_as_text(file).await {
-                Ok(content) => self.add(file.name(), &content),
+                Ok(content) => self.add(Some(file.name()), &content),
                 Err(_) => {
                     return self.error.set(Some(say!(
                         self.text,
@@ -245,13 +254,13 @@ impl Draft {
         std::mem::take(&mut self.scroll_requested.write_value())
     }
 
-    fn drop_example(self) {
-        if !self.is_user_input.get_value() && !self.content.read_untracked().is_empty() {
-            self.replace("");
-        }
+    /// Whether the box holds an unedited example.
+    pub fn has_example(self) -> bool {
+        !self.is_user_input.get_value() && !self.content.read_untracked().is_empty()
     }
 
     fn load(self, backup: Backup) {
+        self.replaced.notify();
         self.scroll_requested.set_value(!backup.content.is_empty());
         self.is_user_input.set_value(true);
         self.error.set(None);

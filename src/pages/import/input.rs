@@ -24,6 +24,18 @@ pub fn InputPanel(draft: Draft) -> impl IntoView {
         }
     };
 
+    let before_input = move |event: web_sys::InputEvent| {
+        // A phone's keyboard inserts the clipboard's lines without a `paste` event.
+        let lines = event.data().filter(|data| data.trim().contains('\n'));
+        match lines {
+            Some(lines) if draft.has_example() => {
+                event.prevent_default();
+                draft.paste(&lines);
+            }
+            _ => discard_if_all_selected(draft, &event_target(&event)),
+        }
+    };
+
     let examples = [
         (say!(text, ImportExampleDegraded), samples::LAGGING_BROKER),
         (say!(text, ImportExampleSpring), samples::SPRING_AND_STRIMZI),
@@ -55,7 +67,7 @@ pub fn InputPanel(draft: Draft) -> impl IntoView {
                 prop:value=move || draft.content.get()
                 on:keydown=select_all
                 on:pointerdown=move |_| draft.is_all_selected.set_value(false)
-                on:beforeinput=move |event| discard_if_all_selected(draft, &event_target(&event))
+                on:beforeinput=before_input
                 on:input=move |event| draft.type_text(event_target_value(&event))
             ></textarea>
             {move || draft.error.get().map(|error| view! {
@@ -152,7 +164,7 @@ fn discard_if_all_selected(draft: Draft, field: &web_sys::HtmlTextAreaElement) {
 }
 
 /// Text and files are accepted anywhere on the page. Fields keep their own behaviour for short
-/// text.
+/// text, unless the box holds an example.
 fn accept_paste_and_drop(draft: Draft) {
     on_window(ev::paste, move |event| {
         receive(draft, &event, event.clipboard_data())
@@ -180,6 +192,9 @@ fn receive(draft: Draft, event: &web_sys::Event, data: Option<web_sys::DataTrans
     if let Some(files) = files {
         event.prevent_default();
         task::spawn_local(draft.add_files(files.into()));
+    } else if target == "TEXTAREA" && draft.has_example() {
+        event.prevent_default();
+        draft.paste(&content);
     } else if content.len() > MAX_BOX_BYTES || !is_in_field {
         event.prevent_default();
         // A paste replaces the selection.
