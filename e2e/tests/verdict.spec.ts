@@ -1,5 +1,5 @@
 import { expectAccessible } from "../helpers/axe";
-import { button, openFullVerdict, playhead, presentCause, showDetails, verdict, withFullVerdict } from "../helpers/lab";
+import { button, editor, openFullVerdict, playhead, presentCause, showDetails, verdict, withFullVerdict } from "../helpers/lab";
 import { expect, open, test } from "../helpers/page";
 
 test("the answer gives the application's durations, and Full verdict has the rest @phone", async ({ page }) => {
@@ -43,4 +43,20 @@ test("a script with a line left out has no good answer in the lab", async ({ pag
   await expect(verdict(page)).toHaveText(/^Data: unknown \(the script has errors\)/);
   await expect(page.getByText(/nothing (was )?lost|survived/i).filter({ visible: true })).toHaveCount(0);
   await expect(page).not.toHaveTitle(/survived|lost/);
+});
+
+test("an invalid line invents no loss, before or after a reload", async ({ page }) => {
+  const script = (hw: string) =>
+    `start leader=1 isr=1,2,3\n  broker 1 log=0:6 hw=6\n  broker 2 log=0:6 ${hw}=3\n  broker 3 log=0:6 hw=6\nkill 1\nthen await-fenced 1\n`;
+  await open(page, "?script=produce&tab=script&v=1");
+  await editor(page).fill(script("hww"));
+  await expect(verdict(page)).toHaveText(/^Data: unknown \(the script has errors\)/);
+
+  await page.reload();
+  await expect(editor(page)).toHaveValue(script("hww"));
+  await expect(verdict(page)).toHaveText(/^Data: unknown \(the script has errors\)/);
+  await expect(verdict(page)).not.toContainText(/lost|because|prevent/i);
+
+  await editor(page).fill(script("hw"));
+  await expect(verdict(page)).toContainText("Nothing lost");
 });

@@ -150,6 +150,7 @@ pub fn AnswerLater() -> impl IntoView {
 pub fn Announcements() -> impl IntoView {
     let lab = use_lab();
     let text = use_run_text();
+    let has_errors = lab.select(|session| !session.errors().is_empty());
 
     // Each line is a memo in its own element, so that only a changed line is read out.
     let line = move |part: Option<Part>| {
@@ -160,6 +161,7 @@ pub fn Announcements() -> impl IntoView {
                 let result = lab.result(side);
                 let present = Present::new(text, &result, now);
                 match part {
+                    Some(_) if has_errors.get() => None,
                     Some(part) => Some(present.announcement(part)),
                     None => present.title(),
                 }

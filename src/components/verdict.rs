@@ -24,6 +24,7 @@ use crate::store::use_lab;
 pub fn Verdict() -> impl IntoView {
     let lab = use_lab();
     let revealed = lab.select(|session| session.until().is_none());
+    let has_errors = lab.select(|session| !session.errors().is_empty());
     let progress = lab.select(|session| (!session.is_live()).then(|| session.progress()));
 
     view! {
@@ -38,9 +39,11 @@ pub fn Verdict() -> impl IntoView {
         >
             <Show when=move || revealed.get()>
                 <AnswerTiles />
-                <Show when=move || !lab.is_live.get() fallback=PresentCause>
-                    <Explanation progress />
-                    <NoEffectRemark />
+                <Show when=move || !has_errors.get()>
+                    <Show when=move || !lab.is_live.get() fallback=PresentCause>
+                        <Explanation progress />
+                        <NoEffectRemark />
+                    </Show>
                 </Show>
             </Show>
         </div>
@@ -50,8 +53,6 @@ pub fn Verdict() -> impl IntoView {
 /// The cause of the whole run's outcome, with every finding behind a disclosure.
 #[component]
 fn Explanation(progress: Memo<Option<Progress>>) -> impl IntoView {
-    let lab = use_lab();
-    let has_errors = lab.select(|session| !session.errors().is_empty());
     let causes = use_causes();
     let has_reply = Memo::new(move |_| causes.read().iter().any(|(_, it)| it.is_reply));
     let is_open = RwSignal::new(false);
@@ -67,7 +68,7 @@ fn Explanation(progress: Memo<Option<Progress>>) -> impl IntoView {
         }
     };
     view! {
-        <div class="verdict-words" hidden=has_errors>
+        <div class="verdict-words">
             <small class="verdict-label" hidden=move || progress.get() != Some(Progress::Midway)>
                 {say!(use_text(), EndResult)}
             </small>

@@ -91,7 +91,9 @@ fn main_part(session: &Session, flip: Option<&Flip>) -> Part {
         parts.find(|part| has(*part, severity))
     };
 
-    let part = if present.is_some() {
+    let part = if !session.errors().is_empty() {
+        None
+    } else if present.is_some() {
         let is_stopped = |service| {
             let mut interruptions = runs.iter().map(|it| it.interruption(service));
             interruptions.any(|it| matches!(it, Interruption::Stopped(_)))
@@ -100,13 +102,10 @@ fn main_part(session: &Session, flip: Option<&Flip>) -> Part {
         let mut clients = [Service::Writes, Service::Reads].into_iter();
         let stopped = clients.find(|it| !is_harmed && is_stopped(*it));
         stopped.map(Part::from)
-    } else if session.errors().is_empty() {
+    } else {
         worst(Severity::Loss)
             .or(flip.map(Flip::part))
             .or_else(|| worst(Severity::Warning))
-    } else {
-        // A lesser problem would suggest that the data is safe, which errors leave unknown.
-        worst(Severity::Loss)
     };
     part.unwrap_or(Part::Data)
 }
@@ -120,7 +119,7 @@ fn headline(
     part: Part,
 ) -> String {
     let results = run.results(session.present());
-    if session.hides(results.severity(part)) || (part == Part::Data && results.is_unknown) {
+    if !session.errors().is_empty() || (part == Part::Data && results.is_unknown) {
         return tile.line(text);
     }
 

@@ -35,10 +35,11 @@ impl Session {
             Some(now) => Present::new(text, result, now).tile(part),
             None => format_part(text, result.answer(), part),
         };
-        if !self.hides(words.severity) {
+        if self.errors.is_empty() {
             return words;
         }
 
+        // The run lacks the invalid lines. One of them may do harm, or prevent it.
         PartText {
             value: say!(text, AnswerIncomplete),
             note: match part {
@@ -49,12 +50,6 @@ impl Session {
             ..words
         }
     }
-
-    /// Whether a result is unknown because of the script's errors. The run lacks the invalid lines,
-    /// and one of them may be the fault that does harm.
-    pub(crate) fn hides(&self, severity: Severity) -> bool {
-        !self.errors.is_empty() && severity < Severity::Warning
-    }
 }
 
 #[cfg(test)]
@@ -64,6 +59,7 @@ mod tests {
     use super::*;
     use crate::session::outcomes::Outcomes;
     use crate::session::{Command, library};
+    use crate::short_answer::ShortAnswer;
 
     fn data_line(session: &Session) -> String {
         let text = Text::english();
@@ -71,7 +67,7 @@ mod tests {
     }
 
     #[test]
-    fn a_script_with_errors_has_no_good_tile() {
+    fn every_tile_of_a_script_with_errors_is_unknown() {
         let mut typed = Session::of_script("produce");
         assert_eq!(data_line(&typed), "Data: nothing lost");
         typed.apply(Command::EditText("produce\nkil 1".to_owned()));
@@ -82,6 +78,9 @@ mod tests {
                 "?script=set_acks=1~produce~kil_1&v=1",
                 "?script=produce~kil_1&b.acks=1&v=1",
                 "?script=produce~kill_3&replicas=1,2&v=1",
+                // Without its invalid line, each of these loses records.
+                "?script=start_leader=1_isr=1,2,3~broker_1_log=0:6_hw=6~broker_2_log=0:6_hww=3~broker_3_log=0:6_hw=6~kill_1~.await-fenced_1&v=1",
+                "?script=set_acks=1~pause-fetch_2,3~.produce~.resume-fech_2,3~after_1s_kill_1~.await-fenced_1&v=1",
                 "?script=traffic_every_500ms_for_9s~1s_kil_1&at=5000&live=on&v=1",
             ]
             .map(Session::from_link),
@@ -90,22 +89,26 @@ mod tests {
             assert_eq!(data_line(&session), "Data: unknown (the script has errors)");
             for part in Part::ALL {
                 let TileText { a, b, .. } = session.tile(&Text::english(), part);
-                assert!(
-                    b.into_iter()
-                        .chain([a])
-                        .all(|it| it.severity != Severity::Good)
+                assert_eq!(
+                    (a.value.as_str(), a.severity, b),
+                    ("unknown", Severity::Neutral, None)
                 );
             }
         }
     }
 
     #[test]
-    fn a_loss_stays_on_screen_during_an_error() {
-        let mut session = Session::default();
-        let before = data_line(&session);
+    fn an_error_hides_the_loss_and_its_cause_but_keeps_the_drawing() {
+        let mut session = Session::from_link("?scenario=four-toggles&was.elr=on&v=1");
+        let scenario = session.scenario().clone();
+        assert!(data_line(&session).contains("m2") && session.flip().is_some());
+
         session.apply(Command::EditText("kil 1".to_owned()));
-        assert!(before.contains("m3"), "{before}");
-        assert_eq!(data_line(&session), before);
+        let answer = ShortAnswer::for_lab(&Text::english(), &session);
+        let unknown = "Data: unknown (the script has errors)".to_owned();
+        assert_eq!(answer.results, [(unknown, Severity::Neutral)]);
+        assert_eq!((answer.reason.len(), answer.clients.len()), (0, 0));
+        assert_eq!(*session.scenario(), scenario);
     }
 
     #[test]

@@ -319,7 +319,7 @@ fn a_short_answer_is_unknown_while_the_script_has_errors() {
         ("produce~.stop_3~kil_1&b.acks=1", vec![UNKNOWN; 2]),
         (
             "set_acks=1~pause-fetch_2,3~.produce~.kill_1~.await-fenced_1~.strt_1",
-            vec!["Data: m1 lost after its ack (only crashed broker 1 has it)"],
+            vec![UNKNOWN],
         ),
     ] {
         let (session, options) = Session::of_widget(&format!("?script={script}&answer=short&v=1"));
