@@ -137,11 +137,8 @@ impl Export {
 fn figure_link(session: &Session, text: &Text, options: &ExportOptions<'_>) -> String {
     options.link.clone().unwrap_or_else(|| {
         let language = text.locale().tag();
-        session.for_publishing().whole_run().figure_link(
-            &options.figure,
-            Height::Unspecified,
-            language,
-        )
+        let published = session.for_figure(&options.figure.heading).whole_run();
+        published.figure_link(&options.figure, Height::Unspecified, language)
     })
 }
 

@@ -77,7 +77,7 @@ impl Embed {
     /// Prepares a figure of the session. `site` is the URL of this copy of Highwater, with a
     /// trailing slash. `text` holds the translations for the figure's language.
     pub fn new(session: &Session, text: &Text, site: &str, mut form: EmbedForm) -> Embed {
-        let published = session.for_publishing().whole_run();
+        let published = session.for_figure(&form.figure.heading).whole_run();
         form.place_titles(&published);
         form.picture_url = hosting::without_credentials(form.picture_url.trim());
         let mut view = published.link_view(Some(form.locale.folder()));
@@ -85,7 +85,10 @@ impl Embed {
         let name = match (&form.lesson, &view.content) {
             (Some(step), _) => step.slug.as_str(),
             (_, link::Content::Library(id) | link::Content::Recording(id)) => id,
-            (_, link::Content::Script(_)) => session.scenario().public_title(),
+            (_, link::Content::Script(_)) => match form.figure.heading.trim() {
+                "" => session.scenario().public_title(),
+                heading => heading,
+            },
         };
 
         Embed {

@@ -6,6 +6,7 @@ use highwater_core::scenario::{Expected, names};
 use crate::link::{self, Content, LinkError, View, widget};
 use crate::session::Session;
 use crate::session::editing::comments::without_comments;
+use crate::session::editing::lines::without_title;
 use crate::snippet::hosting::without_credentials;
 
 /// A row or a column of a table of outcomes, written `LABEL: name=value name=value`. The label is
@@ -57,8 +58,8 @@ impl TableEntry {
         entries.iter().map(write).collect::<Vec<_>>().join(" | ")
     }
 
-    /// Removes the comments of the scripts in a `rows` or `columns` attribute, and the credentials
-    /// of its links. The rest stays as it was written.
+    /// Removes the comments of the scripts in a `rows` or `columns` attribute, the titles that a
+    /// label replaces, and the credentials of its links. The rest stays as it was written.
     pub(super) fn all_for_publishing(attribute: &str) -> String {
         let rewrite = |written: &str| {
             let entry = TableEntry::parse(written.trim()).expand_links().ok()?;
@@ -67,7 +68,10 @@ impl TableEntry {
                 return None;
             };
 
-            let code = without_comments(script);
+            let mut code = without_comments(script);
+            if !entry.label.is_empty() {
+                code = without_title(&code);
+            }
             if code == *script {
                 return None;
             }

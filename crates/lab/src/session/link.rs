@@ -114,6 +114,18 @@ impl Session {
         session
     }
 
+    /// Like [`Session::for_publishing`], and without the script's title if the figure's `heading`
+    /// replaces it. A built-in scenario keeps its id.
+    pub fn for_figure(&self, heading: &str) -> Session {
+        let mut session = self.for_publishing();
+        if !heading.trim().is_empty()
+            && matches!(session.encode_script_for_link().content, Content::Script(_))
+        {
+            session.text = lines::without_title(&session.text).into();
+        }
+        session
+    }
+
     pub(super) fn link_playhead(&self) -> Playhead {
         match self.playhead.position {
             // This position means "after every event of the millisecond", as at the end of a run.

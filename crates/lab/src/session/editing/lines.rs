@@ -3,6 +3,8 @@
 use highwater_core::scenario::{Counted, Expected, ScriptError, names, parse, time};
 use highwater_summary::trial::SettingsChange;
 
+use super::comments::is_title;
+
 /// The maximum number of passes that remove invalid lines. Removing a line can make a later line
 /// invalid.
 const MAX_ROUNDS: u32 = 8;
@@ -66,9 +68,7 @@ pub fn without_setting(text: &str, name: &str) -> String {
 
 pub fn without_title(text: &str) -> String {
     let lines = text.split_inclusive('\n');
-    lines
-        .filter(|line| !line.trim_start().starts_with("title"))
-        .collect()
+    lines.filter(|line| !is_title(line)).collect()
 }
 
 pub fn exceeds_step_limit(errors: &[ScriptError]) -> bool {

@@ -141,3 +141,59 @@ fn the_urls_that_an_author_pastes_lose_their_credentials() {
         assert_has_no_secret(embed, &session);
     }
 }
+
+fn with_heading(session: &Session, kind: FigureKind, platform: Platform) -> Embed {
+    let mut form = EmbedForm {
+        platform,
+        ..EmbedForm::new(Locale::En)
+    };
+    form.choose_kind(kind, session);
+    form.figure.heading = "Public".to_owned();
+    Embed::new(session, &Text::english(), SITE, form)
+}
+
+#[test]
+fn a_heading_replaces_the_title_everywhere() {
+    for script in [
+        "title hunter2\nproduce\n",
+        "set client=java acks=1\r\n  Title  Acme hunter2 # note\r\nproduce\r\nkill 1\r\n",
+    ] {
+        let session = Session::of_script(script);
+        assert_eq!(**session.errors(), []);
+        for platform in Platform::ALL {
+            assert_has_no_secret(
+                with_heading(&session, FigureKind::Story, platform),
+                &session,
+            );
+        }
+        for kind in FigureKind::RUN_KINDS {
+            assert_has_no_secret(with_heading(&session, kind, Platform::Html), &session);
+        }
+
+        let mut options = ExportOptions::default();
+        options.figure.heading = "Public".to_owned();
+        let picture = Export::of(&session, &Text::english(), &options);
+        assert!(!picture.svg.contains("hunter2"), "{}", picture.link);
+        assert_eq!(
+            reopened(&picture).scenario().steps,
+            session.scenario().steps
+        );
+        assert!(session.for_publishing().link(None).contains("hunter2"));
+    }
+}
+
+#[test]
+fn a_built_in_scenario_keeps_its_id_under_a_heading() {
+    let session = Session::from_link("?scenario=four-toggles&elr=on&v=1");
+    let code = with_heading(&session, FigureKind::Story, Platform::Html).code();
+    assert!(code.contains("?scenario=four-toggles&"), "{code}");
+}
+
+#[test]
+fn a_rows_label_replaces_its_title() {
+    let session = Session::from_link(LAB);
+    let rows = "Public: script=title_hunter2~produce | script=title_Shown~produce";
+    let table = figure(&session, FigureKind::Table, Platform::Html, rows);
+    assert!(table.code().contains("title_Shown"));
+    assert_has_no_secret(table, &session);
+}

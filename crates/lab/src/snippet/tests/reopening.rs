@@ -132,13 +132,17 @@ proptest! {
         let link = embed.lab_or_lesson_url();
         prop_assert_eq!(metadata::link(picture.svg.as_bytes()), Some(link.clone()));
         let in_widget = link_in_widget(&embed.own_page_query(), form.locale);
+        let script = match session.text().split_once('\n') {
+            Some((_, rest)) if run.contains("script=title") && !form.figure.heading.trim().is_empty() => rest,
+            _ => session.text(),
+        };
         for (opened, is_exact) in [
             (open_file::pasted(&link), true),
             (open_file::file(picture.svg.as_bytes(), &picture.svg), true),
             (open_file::pasted(&in_widget), false),
         ] {
             let (opened, mut again) = reopen(opened.expect("a link"), &other, page);
-            prop_assert_eq!(opened.text(), session.text());
+            prop_assert_eq!(&**opened.text(), script);
             prop_assert_eq!((again.kind, again.locale), (form.kind, form.locale));
             prop_assert_eq!((again.platform, &*again.picture_url), (Platform::default(), ""));
             again.set_platform(form.platform);
@@ -163,7 +167,7 @@ proptest! {
         let published = publish(&session, form.clone());
         for pasted in [published.code(), published.frame_url()] {
             let (opened, mut again) = reopen(open_file::pasted(&pasted).expect(&pasted), &other, page);
-            prop_assert_eq!(opened.text(), session.text());
+            prop_assert_eq!(&**opened.text(), script);
             prop_assert_eq!((again.kind, &again.height), (form.kind, &form.height));
             again.set_platform(form.platform);
             prop_assert_eq!(publish(&opened, again).frame_url(), published.frame_url());
