@@ -1,5 +1,6 @@
 //! Compares the What if table before and after a change of settings.
 
+use highwater_core::scenario::Script;
 use highwater_summary::trial::RelativeOutcome::{Better, Same, Worse};
 use serde::{Deserialize, Serialize};
 
@@ -88,13 +89,17 @@ impl LossRisk {
 }
 
 /// Lists how each row differs between `before` and `after`, sorted by [`RowChange`]. Skips rows
-/// that only one table has.
+/// that only one table has, and the crash of two brokers if either has a single replica.
 pub fn effects(before: &WhatIfReport, after: &WhatIfReport) -> Vec<(RowChange, Incident)> {
     let mut effects = Vec::new();
     for new in &after.rows {
         let Some(old) = before.row(new.incident) else {
             continue;
         };
+        if new.incident == Incident::Two && (has_one_replica(old) || has_one_replica(new)) {
+            continue;
+        }
+
         let changes = [
             loss_change(LossRisk::of(old, before), LossRisk::of(new, after)),
             delivery_change(old.problems.data, new.problems.data),
@@ -110,6 +115,11 @@ pub fn effects(before: &WhatIfReport, after: &WhatIfReport) -> Vec<(RowChange, I
 
     effects.sort_by_key(|(effect, _)| *effect);
     effects
+}
+
+/// Such a row cannot crash two replicas, so it is not comparable with one that does.
+fn has_one_replica(row: &WhatIfRow) -> bool {
+    Script::parse(&row.script).is_ok_and(|script| script.settings().replicas.len() == 1)
 }
 
 fn loss_change(old: LossRisk, new: LossRisk) -> Option<RowChange> {

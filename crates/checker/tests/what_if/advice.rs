@@ -37,11 +37,16 @@ fn seconds(cell: &CellText) -> Option<f64> {
     if cell.value.starts_with("still ") {
         return Some(f64::INFINITY);
     }
-    let is_only_failures = cell.value.contains(" send") && !cell.value.contains("wait");
-    if ["never stopped", "pause briefly"].contains(&&*cell.value) || is_only_failures {
+    let value = match cell.note.split_once("older records: ") {
+        Some((_, older)) => older,
+        None if cell.value == "nothing new becomes readable" => "never stopped",
+        None => &cell.value,
+    };
+    let is_only_failures = value.contains(" send") && !value.contains("wait");
+    if ["never stopped", "pause briefly"].contains(&value) || is_only_failures {
         return Some(0.0);
     }
-    let words: Vec<_> = cell.value.split_whitespace().collect();
+    let words: Vec<_> = value.split_whitespace().collect();
     let time = words.windows(2).find_map(|pair| match pair[1] {
         "s" => pair[0].parse().ok(),
         "ms" => pair[0].parse().ok().map(|millis: f64| millis / 1000.0),

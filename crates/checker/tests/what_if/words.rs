@@ -282,3 +282,40 @@ fn a_change_claims_nothing_that_the_tables_do_not_show() {
     let zones = describe("broker.rack", ["", "broker.rack=1:a,2:a,3:b"]);
     assert!(!zones.contains("No loss or time"), "{zones}");
 }
+
+#[test]
+fn reads_below_min_isr_lead_with_what_lasts() {
+    for (incident, settings) in [
+        (Incident::Zone, "broker.rack=1:a,2:a,3:b"),
+        (Incident::Two, ""),
+        (Incident::Crash, "rf=2"),
+        (Incident::Crash, "min.isr=3"),
+        (Incident::Unreachable, "rf=2 client=librdkafka"),
+    ] {
+        let reads = worded(incident, settings).reads;
+        assert_eq!(reads.value, "nothing new becomes readable", "{settings}");
+        assert!(reads.note.starts_with("below min ISR until repaired"));
+    }
+
+    let zones = "broker.rack=1:a,2:a,3:b";
+    let notes = worded(Incident::Zone, zones).notes(&Text::english(), &table(zones));
+    let silent = notes.iter().find(|it| it.text.contains("goes silent"));
+    assert!(silent.is_some_and(|it| it.text.contains("nothing new becomes readable")));
+
+    let two = worded(Incident::Two, "").reads;
+    assert!(two.note.ends_with("older records: stopped for 9.5 s"));
+    assert_eq!(worded(Incident::Crash, "").reads.value, "stopped for 9.5 s");
+}
+
+#[test]
+fn with_one_replica_two_crashes_report_no_change() {
+    let single = table("rf=1 min.isr=1");
+    assert!(single.row(Incident::Two).is_some());
+    for other in ["", "min.isr=1"].map(table) {
+        for (before, after) in [(&single, &other), (&other, &single)] {
+            let effects = what_if::effects(before, after);
+            let changes = |incident| effects.iter().any(|(_, it)| *it == incident);
+            assert!(changes(Incident::Crash) && !changes(Incident::Two));
+        }
+    }
+}

@@ -54,14 +54,10 @@ pub(super) fn availability_cell(
         // hidden.
         answer.reads.longest_wait = None;
     }
-    // Rows and advice compare durations, so a frozen HW is only the cell's note.
-    let is_hw_frozen = !is_writes && answer.reads.frozen_hw.take().is_some();
+    // `frozen_hw_cell` puts this in front of the duration.
+    answer.reads.frozen_hw = None;
     let words = answer::format_part(text, &answer, part);
     let mut cell = CellText::new(words.value, words.note, words.severity);
-    if is_hw_frozen {
-        cell.note = say!(text, WhatIfNothingNewReadable);
-        cell.severity = Some(Severity::Warning);
-    }
     if is_writes && run.answer.failed > 0 {
         // Omit the number of failed sends, because it reflects the table's script and not an
         // application's traffic.
@@ -82,6 +78,19 @@ pub(super) fn availability_cell(
         cell,
         timeout.map(|timeout| describe_timeout(text, run, timeout)),
     )
+}
+
+/// Makes a Reads cell lead with the frozen HW, which outlasts the interruption of `millis`.
+pub(super) fn frozen_hw_cell(text: &Text, cell: CellText, millis: u64) -> CellText {
+    CellText {
+        value: say!(text, AnswerNothingNewReadable),
+        note: match millis {
+            0 => say!(text, WhatIfBelowMinIsr),
+            _ => say!(text, WhatIfOlderRecords, value = cell.value),
+        },
+        severity: Some(Severity::Warning),
+        ..cell
+    }
 }
 
 /// Returns the Writes or Reads cell for a problem that has no duration in the run.

@@ -9,7 +9,7 @@ use highwater_i18n::{Text, other_clients, say};
 use highwater_summary::trial::RelativeOutcome;
 use highwater_summary::{LONG_WAIT, Part, Severity};
 
-use super::availability::availability_cell;
+use super::availability::{availability_cell, frozen_hw_cell};
 use crate::search::Outcome;
 use crate::text as loss_text;
 use crate::what_if::{
@@ -82,7 +82,7 @@ impl RowText {
 
         let (mut writes, write_timeout) =
             worst_case_cell(text, client, row, Part::Writes, &run, worst_writes.as_ref());
-        let (reads, read_timeout) =
+        let (mut reads, read_timeout) =
             worst_case_cell(text, client, row, Part::Reads, &run, worst_reads.as_ref());
 
         // The model moves a leader within milliseconds, but recorded clusters take longer.
@@ -97,6 +97,13 @@ impl RowText {
         let mut shown = vec![&run];
         shown.extend(&worst_writes);
         shown.extend(&worst_reads);
+        // The run with the longest interruption need not be the one that ends below min ISR.
+        if let Interruption::For(millis) = row.problems.reads
+            && shown.iter().any(|it| it.answer.reads.frozen_hw.is_some())
+        {
+            reads = frozen_hw_cell(text, reads, millis);
+        }
+
         let differences = |client| other_clients::describe_differences(text, client, &run.run);
         Some(RowText {
             incident: row.incident,
@@ -274,7 +281,13 @@ fn describe_unreachable_zone(
             None => cell.value,
         }
     });
-    Some(say!(text, WhatIfIfUnreachable, writes, reads))
+    let is_hw_frozen = unreachable.answer.reads.frozen_hw.is_some();
+    Some(match unreachable.interruption(Part::Reads) {
+        Interruption::For(_) if is_hw_frozen => {
+            say!(text, WhatIfIfUnreachableFrozen, writes, reads)
+        }
+        _ => say!(text, WhatIfIfUnreachable, writes, reads),
+    })
 }
 
 /// The notes for the runs behind the row's cells. `shown` starts with the row's main run.
