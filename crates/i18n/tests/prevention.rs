@@ -83,7 +83,8 @@ fn costs_cover_every_outage_of_the_run() {
         (
             &format!("{two_isolations} / at 65s heal 1 / at 66.9s heal 2"),
             "The loss would be prevented by: Unclean election off · \
-             min.insync.replicas=3 (writes stop for 67.2 s instead of 43.6 s)",
+             min.insync.replicas=3 (writes stop for 67.2 s instead of 43.6 s, \
+             restarting any replica then stops writes)",
         ),
         (
             two_isolations,
@@ -534,6 +535,33 @@ fn a_remedy_that_leaves_no_spare_replica_says_so() {
 
     let restarted = script.replace("rf=2", "rf=3") + " / then stop 3 / then produce";
     assert!(search(&restarted).unwrap().problem.is_outage());
+}
+
+#[test]
+fn an_outage_that_ends_does_not_hide_the_lack_of_a_spare_replica() {
+    for (script, fix) in [
+        (
+            "set version=3.9 replicas=4,2 min.isr=1 acks=all unclean=true / at 0 produce 5 / \
+             at 1s stop 2 / at 3s produce 3 / at 6s kill 4 / at 20s start 2 / at 40s start 4 / \
+             then produce",
+            "min.insync.replicas=2 (",
+        ),
+        (
+            "set version=3.9 min.isr=2 unclean=true / at 0 produce / at 1s stop 3 / \
+             at 3s produce / at 5s stop 2 / at 6s kill 1 / at 20s start 3 / at 40s start 1 / \
+             at 41s start 2 / at 60s produce",
+            "min.insync.replicas=3 (",
+        ),
+    ] {
+        let lines = prevention::format_remedy_lines(&Text::english(), &search(script).unwrap());
+        let lines = lines.concat();
+        let (_, costs) = lines.split_once(fix).expect(&lines);
+        let (costs, _) = costs.split_once(')').unwrap();
+        assert!(
+            costs.ends_with("restarting any replica then stops writes"),
+            "{lines}"
+        );
+    }
 }
 
 #[test]

@@ -14,7 +14,7 @@ use crate::answer::{Answer, Copies, Data, ReadsAtEnd};
 use crate::cause::WaitReason;
 use crate::facts::{is_missing, matching_records};
 use crate::trial::{AnalyzedRun, config_steps};
-use crate::{Fault, FaultKind, Records, Service, Severity};
+use crate::{Fault, FaultKind, Records, Severity};
 
 /// A side effect of a change of settings: something that is worse than in the original run.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -124,13 +124,9 @@ impl Problem {
         if !has_loss {
             costs.extend(risks);
         }
-        // Likewise, an outage below min ISR says more than the risk of one.
+        // Writes that stay stopped say more. An outage that ends hides that any restart causes one.
         let [old, new] = runs.map(|run| replicas_without_spare(run.script));
-        if new.is_some()
-            && new != old
-            && !after.writes.needs_repair()
-            && !falls_below_min_isr(rerun)
-        {
+        if new.is_some() && new != old && !after.writes.needs_repair() {
             costs.push(ChangeCost::NoSpareReplica);
         }
 
@@ -240,12 +236,6 @@ fn replicas_without_spare(script: &Script) -> Option<usize> {
     let replicas = settings.replicas.len();
     let min = settings.effective_min_isr(config_steps::min_isr_values(script).last()?);
     (settings.acks == Acks::All && replicas > 1 && min as usize == replicas).then_some(replicas)
-}
-
-fn falls_below_min_isr(run: AnalyzedRun<'_>) -> bool {
-    let outages = run.summary.outages.long_outages(Service::Writes);
-    let mut periods = outages.flat_map(|outage| &outage.periods);
-    periods.any(|period| period.by.unmet_min_isr().is_some())
 }
 
 /// The client library, the brokers and the links that a change needs besides its settings.
