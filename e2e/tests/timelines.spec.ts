@@ -42,7 +42,7 @@ test("Steps prints every change", async ({ page }) => {
     ["3 ms", "1 record behind for 11 ms"],
     ["4 ms", "m1 acked in 4 ms"],
     ["15 ms", "m2 readable"],
-    ["26 ms", "ISR {1} is below min ISR 2"],
+    ["26 ms", "ISR {1} is below the required 2"],
     ["10.125 s", "Unclean election: broker 2"],
     ["10.126 s", "Broker 2 leads without m2"],
     ["10.128 s", "drops m2"],

@@ -284,7 +284,11 @@ fn the_first_screen_prints_its_story() {
     assert_says(&lines, 3, "Broker 3: 1 record behind for 11 ms");
     assert_says(&lines, 13, "waiting for broker 3");
     assert_says(&lines, 15, "m2 readable hidden for 2 ms");
-    assert_says(&lines, 26, "NOT_ENOUGH_REPLICAS ISR {1} is below min ISR 2");
+    assert_says(
+        &lines,
+        26,
+        "NOT_ENOUGH_REPLICAS ISR {1} is below the required 2",
+    );
     assert_says(&lines, 10_125, "10.1 s later: broker 1's session expires");
     assert_says(&lines, 10_125, "Unclean election: broker 2");
     assert_says(&lines, 10_126, "Broker 2 leads without m2");

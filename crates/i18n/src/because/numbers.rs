@@ -96,7 +96,8 @@ pub fn label(text: &Text, quantity: Quantity) -> String {
         Quantity::Fenced(broker) => say!(text, NumberFenced, broker),
         Quantity::InControlledShutdown(broker) => say!(text, NumberShutdown, broker),
         Quantity::LastContact(broker) => say!(text, NumberLastContact, broker),
-        Quantity::MinIsr => "min.insync.replicas".to_owned(),
+        // This is the effective value, which may be lower than the setting.
+        Quantity::MinIsr => say!(text, NumberMinIsr),
         Quantity::UncleanElection => "unclean.leader.election.enable".to_owned(),
         Quantity::Acks => "acks".to_owned(),
         Quantity::LagTimeMax => "replica.lag.time.max.ms".to_owned(),

@@ -338,7 +338,7 @@ fn a_hold_under_the_previous_min_isr_says_so() {
     let captions = run.events.iter().map(|event| narrator.caption(event));
     assert_eq!(
         captions
-            .filter(|caption| caption.contains("previous min.insync.replicas, 3"))
+            .filter(|caption| caption.contains("lower min.insync.replicas, and still required 3"))
             .count(),
         1
     );

@@ -283,7 +283,9 @@ impl Narrator<'_> {
                 (false, false) => say!(text, HwFollowerDown, broker, from, to),
             },
             EventKind::HwHeld { at, why, .. } => match why {
-                HwHold::BelowMinIsr { min, .. } if self.min_isr_was_lowered(event, *min) => {
+                HwHold::BelowMinIsr { min, .. }
+                    if self.configured_min_isr(event) < u64::from(*min) =>
+                {
                     say!(text, HwHeldByOldMin, at, min)
                 }
                 HwHold::BelowMinIsr { isr, min } => {
@@ -310,9 +312,9 @@ impl Narrator<'_> {
         })
     }
 
-    /// Whether `min.insync.replicas` was lowered before `event`, while the leader still applied the
-    /// older value `used`.
-    fn min_isr_was_lowered(&self, event: &Event, used: u32) -> bool {
+    /// The value of `min.insync.replicas` at `event`. The leader applies another if the number of
+    /// replicas caps it, or if it has not learned of a change.
+    pub(super) fn configured_min_isr(&self, event: &Event) -> u64 {
         let change = |event: &Event| match event.kind {
             EventKind::ConfigSet {
                 name: "min.insync.replicas",
@@ -326,6 +328,7 @@ impl Narrator<'_> {
             .get_or_init(|| self.run.events.iter().filter_map(change).collect());
 
         let latest = changes.iter().rfind(|(id, _)| *id < event.id);
-        latest.is_some_and(|(_, min)| *min < u64::from(used))
+        let initial = self.run.scenario.settings.min_insync_replicas;
+        latest.map_or(initial.into(), |(_, min)| *min)
     }
 }

@@ -242,7 +242,10 @@ impl Narrator<'_> {
             Rule::MinIsrGate => {
                 let isr = cause.count(Quantity::IsrSize)?;
                 let min = cause.count(Quantity::MinIsr)?;
-                say!(text, WhyMinIsrGate, isr, min)
+                match self.configured_min_isr(event) {
+                    value if value == min => say!(text, WhyMinIsrGate, isr, min),
+                    value => say!(text, WhyEffectiveMinIsrGate, value, isr, min),
+                }
             }
             Rule::NotLeader => say!(text, WhyNotLeader),
             Rule::Duplicate => say!(text, WhyDuplicate),

@@ -3,6 +3,7 @@
 
 mod axes_and_flips;
 mod buttons;
+mod capped_min_isr;
 mod charts;
 mod clock;
 mod cluster;
