@@ -450,7 +450,15 @@ fn describe_interruption(
             let pending = wait_messages(answer, service).pending;
             (text.fill(pending, &[]), notes.collect())
         }
-        Interruption::FrozenHw(FrozenHw { in_sync: n, min }) => {
+        Interruption::FrozenHw(FrozenHw {
+            in_sync: n,
+            min,
+            capped_from,
+        }) => {
+            let min = match capped_from {
+                Some(value) => say!(text, MinIsrCappedAt, value, min),
+                None => min.to_string(),
+            };
             let mut notes = vec![say!(text, AnswerTooFewInSync, n, min)];
             notes.extend(describe_past_outages(text, of));
             return (say!(text, AnswerNothingNewReadable), notes);

@@ -6,7 +6,6 @@ use highwater_core::kafka::settings::Acks;
 use highwater_core::scenario::When;
 use highwater_core::sim::impact::{Blocker, Delivery, Write};
 use highwater_summary::WaitReason;
-use highwater_summary::answer::FrozenHw;
 
 use crate::claims::send_step;
 use crate::{Case, SummarizedRun};
@@ -34,11 +33,7 @@ fn check_frozen_hw(case: &Case, before: &SummarizedRun) -> Result<u64, String> {
     let is_right = match hidden.holds.last().map(|hold| &hold.by) {
         _ if hidden.end.is_some() => claim.is_none(),
         Some(Blocker::BelowMinIsr { isr, min, .. }) => {
-            claim
-                == Some(FrozenHw {
-                    in_sync: isr.len(),
-                    min: *min,
-                })
+            claim.is_some_and(|it| (it.in_sync, it.min) == (isr.len(), *min))
         }
         // Something else hides the record first, such as a stale leader.
         _ => return Ok(0),

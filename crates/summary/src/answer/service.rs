@@ -53,6 +53,8 @@ pub struct FrozenHw {
     pub in_sync: usize,
     /// The effective `min.insync.replicas`.
     pub min: u32,
+    /// The configured value, if the number of replicas caps it.
+    pub capped_from: Option<u32>,
 }
 
 impl FrozenHw {
@@ -66,9 +68,13 @@ impl FrozenHw {
             Blocker::BelowMinIsr { isr, min, .. }
                 if hold.end.is_none() && !outages::next_record_bypasses_leader(facts) =>
             {
+                let controller = &facts.final_cluster().controller;
+                let configured = controller.config.min_insync_replicas;
+                let is_capped = configured > *min && controller.effective_min_isr() == *min;
                 Some(FrozenHw {
                     in_sync: isr.len(),
                     min: *min,
+                    capped_from: is_capped.then_some(configured),
                 })
             }
             _ => None,

@@ -2,6 +2,7 @@
 //! the setting.
 
 use highwater_diagram::view::TimelineView;
+use highwater_i18n::answer::Part;
 use highwater_i18n::because::Narrator;
 use highwater_i18n::{Locale, Text};
 
@@ -53,6 +54,10 @@ fn no_view_or_event_gives_the_capped_value_as_the_setting() {
         for text in Locale::ALL.map(Text::bundled) {
             for drawing in drawings(&session, &text) {
                 assert_does_not_name_the_cap(&drawing);
+            }
+
+            for part in Part::ALL {
+                assert_does_not_name_the_cap(&session.tile(&text, part).a.line(&text));
             }
 
             let narrator = Narrator::new(&text, run);
