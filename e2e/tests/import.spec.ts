@@ -321,7 +321,7 @@ test("a verdict is gone as soon as its input changes", async ({ page }) => {
 
   for (const change of [() => box(page).fill(atRisk), () => field.fill("1").then(() => field.press("Enter"))]) {
     await box(page).fill(description("orders", "1,2,3"));
-    await expect(findings.getByText("Safe", { exact: true })).toBeVisible(ANALYSIS);
+    await expect(findings).toHaveText(/^Safe/, ANALYSIS);
     await holdAnswers();
     await change();
     await expect(findings).toHaveText(/^Checking/);
@@ -357,7 +357,7 @@ test("an invalid correction ends when the text is replaced", async ({ page }) =>
   await open(page, "import/en/");
   const field = page.getByRole("textbox", { name: "acks" });
   await box(page).fill(description("orders", "1,2,3"));
-  for (const replace of [() => box(page).fill(description("refunds", "1,2,3")), () => button(page, "An outage").click()]) {
+  for (const replace of [() => box(page).fill(description("refunds", "1,2,3")), () => button(page, /^An outage/).click()]) {
     await field.fill("many", ANALYSIS);
     await field.press("Enter");
     await expect(page.getByRole("alert")).toContainText("found “many”");

@@ -52,11 +52,12 @@ test("an invalid line invents no loss, before or after a reload", async ({ page 
   await editor(page).fill(script("hww"));
   await expect(verdict(page)).toHaveText(/^Data: unknown \(the script has errors\)/);
 
+  await expect.poll(() => page.evaluate(() => JSON.stringify(history.state))).toContain("hww");
   await page.reload();
   await expect(editor(page)).toHaveValue(script("hww"));
   await expect(verdict(page)).toHaveText(/^Data: unknown \(the script has errors\)/);
   await expect(verdict(page)).not.toContainText(/lost|because|prevent/i);
 
   await editor(page).fill(script("hw"));
-  await expect(verdict(page)).toContainText("Nothing lost");
+  await expect(verdict(page)).toHaveText(/^Writes: unavailable/);
 });
