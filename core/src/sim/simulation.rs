@@ -51,6 +51,9 @@ pub struct Simulation {
     /// Whether ZooKeeper sessions ended while no broker was the controller. The next controller
     /// must handle them.
     pub(super) has_unhandled_session_ends: bool,
+    /// Whether the controller has yet to see that the start section has no running leader. It may
+    /// be down from the first step on.
+    pub(super) awaits_first_election: bool,
     pub(super) stalls: Stalls,
     pub(crate) isr_order: IsrOrder,
 }
@@ -137,6 +140,7 @@ impl Simulation {
             ..Progress::default()
         };
         let cluster = initial_cluster(scenario, &mut progress);
+        let leader = cluster.controller.partition.leader;
 
         let mut simulation = Simulation {
             scenario: Arc::new(scenario.clone()),
@@ -145,7 +149,6 @@ impl Simulation {
             isr_order: IsrOrder::new(&cluster.controller.partition),
             connections: Connections::default(),
             transactions: Transactions::default(),
-            cluster,
             agenda: Agenda::default(),
             progress,
             traffic: None,
@@ -153,6 +156,8 @@ impl Simulation {
             controller_found_at: Millis(0),
             failover: None,
             has_unhandled_session_ends: false,
+            awaits_first_election: !leader.is_some_and(|id| cluster.controller.is_active(id)),
+            cluster,
         };
 
         if let Some(identity) = simulation.progress.transaction {

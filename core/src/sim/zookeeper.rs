@@ -77,21 +77,28 @@ impl Simulation {
 
     /// Catches up once a broker is the controller again: brokers whose ZooKeeper sessions ended in
     /// the meantime leave the ISR. Before Kafka 2.3, they leave only if some replica can be
-    /// elected.
+    /// elected. Any controller also catches up with a start section that has no running leader.
     pub(super) fn handle_ended_sessions(&mut self, recorder: &mut Recorder) {
-        if self.has_unhandled_session_ends
-            && self.cluster.controller.running
-            && !self.is_controller_vacant()
+        if !(self.has_unhandled_session_ends || self.awaits_first_election)
+            || !self.cluster.controller.running
+            || self.is_controller_vacant()
         {
-            self.has_unhandled_session_ends = false;
-            let trigger = recorder.trigger();
-            self.with_outputs(recorder, trigger, |simulation, outputs| {
-                simulation
-                    .cluster
-                    .with_controller(simulation.now, |controller, context| {
-                        controller.remove_absent_brokers_from_isr(context, outputs)
-                    });
-            });
+            return;
         }
+
+        let sessions_ended = std::mem::take(&mut self.has_unhandled_session_ends);
+        let is_first = std::mem::take(&mut self.awaits_first_election);
+        let trigger = recorder.trigger().filter(|_| sessions_ended);
+        self.with_outputs(recorder, trigger, |simulation, outputs| {
+            let cluster = &mut simulation.cluster;
+            cluster.with_controller(simulation.now, |controller, context| {
+                if sessions_ended {
+                    controller.remove_absent_brokers_from_isr(context, outputs);
+                }
+                if is_first {
+                    controller.elect_first_leader(context, outputs);
+                }
+            });
+        });
     }
 }

@@ -53,6 +53,43 @@ fn the_default_isr_has_the_replicas_that_can_be_in_sync() {
 }
 
 #[test]
+fn the_controller_elects_if_the_start_section_has_no_running_leader() {
+    let reported = report("start-leader-down");
+    assert_eq!(leadership(&reported), (Some(2), vec![2, 3]));
+    assert_eq!(records(&reported, |r| r.acknowledged.is_some()), [1, 2]);
+
+    let unclean = "set unclean.leader.election.enable=true";
+    for (start, leader) in [
+        ("start leader=none isr=1,2,3", Some(1)),
+        ("start leader=none isr=1,2,3 / broker 1 down", Some(2)),
+        ("start leader=none elr=2,3 / broker 2 down", Some(3)),
+        (
+            "start leader=1 isr=1,2,3 / broker 1 down / broker 2 down",
+            Some(3),
+        ),
+        ("start leader=1 isr=1 / broker 1 down", None),
+        ("set version=2.8 / start leader=1 / broker 1 down", Some(2)),
+        ("set version=2.8 / start leader=none isr=3", Some(3)),
+        (
+            "set voters=1,2,3 / start leader=1 / broker 1 down / broker 2 down",
+            None,
+        ),
+        (
+            &format!("{unclean} / start leader=1 isr=1 / broker 1 down"),
+            Some(2),
+        ),
+        (
+            &format!("{unclean} / start leader=none isr=1 / broker 1 down"),
+            None,
+        ),
+    ] {
+        let run = run(&format!("{start} / then check"));
+        let running = leadership(&run).0.filter(|id| broker(&run, *id).is_up());
+        assert_eq!(running, leader, "{start}");
+    }
+}
+
+#[test]
 fn only_an_isr_member_that_agrees_with_the_leader_skips_its_truncation_to_the_hw() {
     for (isr, follower, step, truncations) in [
         ("1,2", "0:2", "check", vec![]),

@@ -5,7 +5,7 @@ use crate::kafka::cause::{Cause, Rule};
 use crate::kafka::change_builder::{BuiltChange, ElectionType, PartitionChangeBuilder};
 use crate::kafka::context::Context;
 use crate::kafka::error::KafkaError;
-use crate::kafka::event::{ChangeReason, EventKind};
+use crate::kafka::event::{ChangeReason, Election, EventKind};
 use crate::kafka::ids::BrokerId;
 use crate::kafka::release::Feature;
 use crate::kafka::rules::Rules;
@@ -123,6 +123,37 @@ impl Controller {
                 None
             } else {
                 controller.zookeeper_election(step.rules, ElectionKind::Preferred)
+            };
+            controller.commit(step, built, why);
+        });
+    }
+
+    /// Replaces a leader that is fenced, or fills the vacancy if a running broker can be elected.
+    /// Only a script's start section gives the controller such a partition.
+    pub(crate) fn elect_first_leader<S: Sink>(&mut self, context: &Context<'_>, sink: &mut S) {
+        let leader = self.partition.leader;
+        if leader.is_some_and(|id| self.is_active(id)) {
+            return;
+        }
+
+        self.act(context, sink, |controller, step| {
+            let isr = controller.partition.isr.iter();
+            let live = isr.filter(|id| controller.is_active(*id)).collect();
+            let built = if step.zookeeper() {
+                controller.zookeeper_offline_election(step)
+            } else {
+                let builder = controller.builder(step.rules, Exclusions::default());
+                let election = controller.default_election(step.rules);
+                builder.election(election).target_isr(live).build()
+            };
+
+            // A partition that is already offline waits for whatever triggers an unclean election.
+            let clean = built.as_ref().filter(|it| it.election != Election::Unclean);
+            let winner = clean.and_then(|built| built.change.leader.flatten());
+            let why = match (leader, winner) {
+                (Some(id), _) => because(ChangeReason::SessionExpired(id), Rule::Fence, None),
+                (None, Some(id)) => because(ChangeReason::Unfenced(id), Rule::Unfence, None),
+                (None, None) => return,
             };
             controller.commit(step, built, why);
         });

@@ -84,16 +84,21 @@ impl Controller {
             return;
         }
 
+        let built = self.zookeeper_offline_election(step);
+        let reason = ChangeReason::Unfenced(broker);
+        self.commit(step, built, because(reason, Rule::Unfence, trigger));
+    }
+
+    /// Builds the change for a partition that has no live leader.
+    pub(super) fn zookeeper_offline_election<S>(&self, step: &Step<'_, S>) -> Option<BuiltChange> {
         let OfflineElection { isr, winner, how } =
             self.choose_offline_partition_leader(step.rules, self.partition.isr.clone());
         if winner.is_none() && !step.settings.release.has(Feature::AbsentLeaderCleared) {
             // No replica can be elected. In this release ZooKeeper keeps listing the dead leader,
             // although clients see no leader.
-            return;
+            return None;
         }
-        let built = self.zookeeper_change(step.rules, isr, Some((winner, how)));
-        let reason = ChangeReason::Unfenced(broker);
-        self.commit(step, built, because(reason, Rule::Unfence, trigger));
+        self.zookeeper_change(step.rules, isr, Some((winner, how)))
     }
 
     /// Elects a leader for an offline partition as soon as its topic enables unclean election, as
