@@ -26,6 +26,7 @@ pub mod run_warnings;
 pub mod running_cluster;
 pub mod screen;
 pub mod script_link;
+mod search;
 pub mod segmented;
 pub mod share;
 pub mod term;

@@ -41,7 +41,7 @@ for (const [column, reserved] of [[700, 860], [358, 960]] as const) {
     expect(await seconds(inside)).toBeGreaterThan(OPENING);
     await button(broker(inside, 1), "Crash").click();
     await clock.advance(2_000);
-    await expect(cause(inside)).toContainText(/wait for a new leader.*session/);
+    await expect(cause(inside)).toContainText(/Leader 1 crashes.*writes resume at.*session/);
     await button(player(inside), "Pause").click();
     await expectSteady();
     await expectAccessible(page);

@@ -22,7 +22,7 @@ test("Compare offers the release, and no ELR before Kafka 4.0 @phone", async ({ 
   await button(dialog, "vs 0.11").click();
   await expect(runNames(page)).toHaveText(["A Kafka 0.10", "B Kafka 0.11"]);
   await expect(title(page)).not.toContainText("Kafka 0.10");
-  await expect(verdict(page)).toContainText(/A Kafka 0\.10 m2 lost.*B Kafka 0\.11 Nothing lost.*A: Broker 2 truncated.*B: Broker 1 crashed/);
+  await expect(verdict(page)).toContainText(/A Kafka 0\.10 m2 lost.*B Kafka 0\.11 Nothing lost.*A: .*truncated to a stale HW.*B: Leader 1 crashes/);
   await fits(page);
 
   await button(page, "Close B").click();

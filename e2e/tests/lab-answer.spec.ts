@@ -38,7 +38,7 @@ test("a loss that a flip leaves alone keeps its cause, also through a link", asy
   for (const path of [undefined, new URL(page.url()).search]) {
     if (path) await open(page, path);
     await expect(verdict(page).getByRole("strong")).toHaveText(/^Still \d+\srecords lost$/);
-    await expect(presentCause(page)).toHaveText(/^With acks=1, .* With min\.insync\.replicas=1, /);
+    await expect(presentCause(page)).toHaveText(/\(acks=1\)\. With min\.insync\.replicas=1, /);
   }
 });
 

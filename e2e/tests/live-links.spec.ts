@@ -145,7 +145,7 @@ for (const [width, height] of [[1440, 900], [1366, 650], [390, 664]]) {
   test(`a long reason and its hint are never cut at ${width}×${height}`, async ({ page }) => {
     await page.setViewportSize({ width, height });
     await open(page, `${INCIDENT}&at=20000&live=on&v=1`);
-    await expect(presentCause(page)).toContainText("had stalled, but was still in the ISR");
+    await expect(presentCause(page)).toContainText("still counts as in sync, but lacks");
     await expect(hint(page)).toContainText("with acks=all");
     for (const part of [answer(page), hint(page)]) await expect(part).toBeInViewport({ ratio: 0.99 });
   });

@@ -7,6 +7,7 @@ import { layoutShift, shiftOfLateLoad } from "../helpers/shift";
 
 const TRAFFIC = "?script=set_client=java~0_traffic_every_500ms_for_60s&v=1";
 const FIGURE = `buttons="crash,pause" show="acks,lag,visibility"`;
+const SHOWN = ":is(.entries, .sentence):not(.unseen):visible";
 const COLUMN = { filler: 0, style: "body { max-width: 700px }" };
 
 const WORDS = {
@@ -63,7 +64,7 @@ for (const [lang, words] of Object.entries(WORDS)) {
       await expect(hint).toContainText("2");
       await button(broker(2), words.stall).click();
       await clock.advance(3_000);
-      await expect(answer.locator(".sentence").first()).toContainText("2");
+      await expect(answer.locator(SHOWN).first()).toContainText("2");
       await expect(hint).toContainText("1");
       await expectOneScreen();
 
@@ -75,7 +76,7 @@ for (const [lang, words] of Object.entries(WORDS)) {
       await clock.advance(5_000);
       await button(player, words.pause).click();
       await expect(answer.getByText(words.lost)).toBeInViewport({ ratio: 0.99 });
-      await expect(answer.locator(".sentence:not(.unseen)").first()).toContainText("acks=1");
+      await expect(answer.locator(SHOWN).first()).toContainText("acks=1");
       await expect(hint).toContainText(/acks.*all/);
       await expectOneScreen();
 
@@ -83,7 +84,7 @@ for (const [lang, words] of Object.entries(WORDS)) {
       const axisBefore = await axis();
       await toggle(inside, "acks", "all").check();
       await expect(answer.getByText(words.lost)).toHaveCount(0);
-      await expect(answer.locator(".sentence:not(.unseen)").first()).toContainText("acks=all");
+      await expect(answer.locator(SHOWN).first()).toContainText("acks=all");
       await expectOneScreen();
       expect(await axis()).toEqual(axisBefore);
 
@@ -126,7 +127,7 @@ for (const lang of Object.keys(WORDS)) {
       for (let position = 0; position <= 10_000; position += 1_000) {
         await inside.getByRole("slider").last().fill(String(position));
         expect.soft(await clippedText(inside), `at ${position}`).toEqual([]);
-        await expect.soft(inside.locator(".sentence:not(.unseen)").first(), `at ${position}`).toBeVisible();
+        await expect.soft(inside.locator(SHOWN).first(), `at ${position}`).toBeVisible();
         await expect(inside.getByRole("main")).toHaveJSProperty("offsetHeight", reserved);
       }
     });

@@ -5,7 +5,7 @@ import { expect, open, test } from "../helpers/page";
 test("the answer gives the application's durations, and Full verdict has the rest @phone", async ({ page }) => {
   await open(page, "?scenario=silent-outage&v=1");
   await expect(verdict(page)).toContainText(/Writes: stopped for 31\ss.*Reads: stopped for 29.6\ss/);
-  await expect(presentCause(page)).toContainText("the requests timed out (request.timeout.ms = 30 s)");
+  await expect(presentCause(page)).toContainText(/request times out \(request\.timeout\.ms = 30\ss\)/);
   const finding = page.getByText("Nothing was lost. Writes stopped for 31 s.");
   await expect(finding).toBeHidden();
   await withFullVerdict(page, async (dialog) => {

@@ -1,9 +1,11 @@
 //! The parts of a page that only live play needs.
 
+use highwater_core::sim::Instant;
 use highwater_diagram::side::Side;
 use highwater_diagram::with_non_breaking_durations;
-use highwater_i18n::answer::{Part, main_sentences};
+use highwater_i18n::answer::Part;
 use highwater_i18n::say;
+use highwater_lab::cause;
 use highwater_lab::session::Session;
 use highwater_lab::session::present::Present;
 use leptos::html::Div;
@@ -11,6 +13,7 @@ use leptos::prelude::*;
 
 use super::playback::SkipToEnd;
 use super::playback::caption::name_differing_runs;
+use super::verdict::cause::use_forecast;
 use crate::browser::fit::{fold_last, shrink_to_fit, unfold_all};
 use crate::i18n::{use_run_text, use_text};
 use crate::store::{Lab, use_lab};
@@ -43,20 +46,25 @@ pub fn use_causes() -> Memo<Vec<CauseOfRun>> {
     let lab = use_lab();
     let text = use_run_text();
 
-    let of_whole_run = move |side| Cause {
-        sentences: main_sentences(&text.get(), lab.result(side).answer()),
-        is_counting: false,
-        is_reply: false,
-    };
-    let of_present = move |side, now| {
+    let page_text = use_text();
+    let forecast = use_forecast(move || {
+        lab.present.get()?;
+        lab.with_content(|session| session.open_wait(page_text))
+    });
+    let of_run = move |side, present: Option<Instant>| {
         let text = &text.get();
         let result = lab.result(side);
-        let present = Present::new(text, &result, now);
-        let has_ended = lab.peek(Session::has_traffic_ended);
+        // Live play tells what is new, and a finished run explains its result.
+        let part = present.map_or_else(|| result.answer().main_part(), |_| Part::Writes);
+        let statement = cause::statement(text, &result, present, part);
+        let has_ended = present.is_some() && lab.peek(Session::has_traffic_ended);
         let ending = has_ended.then(|| say!(text, NowTrafficEnded));
         Cause {
-            sentences: present.cause().into_iter().chain(ending).collect(),
-            is_counting: present.is_counting(),
+            sentences: [statement, forecast.get(), ending]
+                .into_iter()
+                .flatten()
+                .collect(),
+            is_counting: present.is_some_and(|now| cause::is_counting(&result, now)),
             is_reply: false,
         }
     };
@@ -73,10 +81,7 @@ pub fn use_causes() -> Memo<Vec<CauseOfRun>> {
             };
             return vec![(None, reply)];
         }
-        causes_of_runs(lab, |side| match present {
-            Some(now) => of_present(side, now),
-            None => of_whole_run(side),
-        })
+        causes_of_runs(lab, |side| of_run(side, present))
     })
 }
 

@@ -1,6 +1,5 @@
 //! Suggests setting changes that would have prevented a run's bad outcome, such as lost records.
 
-use gloo_timers::callback::Timeout;
 use highwater_i18n::prevention::{self, RemedyLine};
 use highwater_i18n::{kafka_names, say};
 use highwater_lab::session::playback::Progress;
@@ -9,6 +8,7 @@ use highwater_summary::prevention::{Prevention, PreventionSearch, Problem, Remed
 use leptos::prelude::*;
 
 use super::remark::UNDO_BUTTON_ID;
+use super::search::use_search;
 use crate::browser::focus;
 use crate::i18n::{use_run_text, use_text};
 use crate::store::{Lab, use_lab};
@@ -102,39 +102,18 @@ fn remedy_line(line: RemedyLine<'_>) -> impl IntoView + use<> {
 /// ends. To keep the page responsive, it tries one setting change per browser task and waits during
 /// playback.
 fn use_prevention_search(lab: Lab, is_wanted: Memo<bool>) -> Memo<Option<Prevention>> {
-    let search = RwSignal::new(None::<PreventionSearch>);
-    let is_painted = RwSignal::new(false);
-    Effect::new(move || {
-        lab.run.with(|_| ());
-        search.set(None);
-        is_painted.set(false);
-        // Delay the search until the new run is on screen. Setting the flag in an animation frame
-        // is enough, because the search starts from a timeout, which fires after that frame is
-        // painted.
-        request_animation_frame(move || _ = is_painted.try_set(true));
-    });
-
-    let advance = move |search: &mut Option<PreventionSearch>| match search {
-        Some(search) => search.step(),
-        None => {
-            let result = lab.run.get_untracked();
-            *search = PreventionSearch::new(result.analyzed());
+    let step = move |search: &mut Option<PreventionSearch>| {
+        match search {
+            Some(search) => search.step(),
+            None => *search = PreventionSearch::new(lab.run.get_untracked().analyzed()),
         }
+        search.as_ref().is_some_and(|it| it.result().is_none())
     };
+    let is_due = move || is_wanted.get() && !lab.playing.get();
+    let search = use_search(move || lab.run.with(|_| ()), is_due, step);
+
     let found = Memo::new(move |_| search.with(|search| search.as_ref()?.result().cloned()));
     super::clamp::remeasure_on(move || found.track());
-
-    // Each step changes `search`, which reruns this effect to schedule the next step. Dropping the
-    // timeout cancels it.
-    Effect::new(move |_: Option<Option<Timeout>>| {
-        search.track();
-        let is_due = is_painted.get() && is_wanted.get() && !lab.playing.get();
-        if is_due && found.read().is_none() {
-            Some(Timeout::new(0, move || search.update(advance)))
-        } else {
-            None
-        }
-    });
     found
 }
 

@@ -1,6 +1,7 @@
 //! A run's outcome. This module has a figure's four tiles with their cause, `short` has one result
 //! with its reason, and `full` has everything.
 
+pub mod cause;
 pub mod full;
 pub mod short;
 pub mod tiles;
@@ -75,7 +76,7 @@ fn Explanation(progress: Memo<Option<Progress>>) -> impl IntoView {
             {move || causes.get().into_iter().map(line).collect_view()}
             <UndoFlip has_reply />
             <Disclosure is_open />
-            <div class="verdict-full" hidden=move || !is_open.get()><Findings /></div>
+            <Show when=move || is_open.get()><div class="verdict-full"><Findings /></div></Show>
         </div>
     }
 }

@@ -9,7 +9,7 @@ use super::event_log::Recorder;
 use super::settle::longest_pending_work;
 use super::simulation::Simulation;
 use crate::kafka::broker::Broker;
-use crate::kafka::event::{ChangeReason, EventKind, Outcome};
+use crate::kafka::event::{EventKind, Outcome};
 use crate::kafka::ids::{BrokerId, EventId, Millis, Offset};
 use crate::kafka::message::Node;
 use crate::kafka::producer::{CallState, METADATA_MAX_AGE};
@@ -50,15 +50,10 @@ pub struct Outlook {
     pub reads: Recovery,
     /// Whether the consumer gets past all the records that are in the log.
     pub records: Recovery,
-    /// When the consumer gets past those records, give or take a few seconds.
-    pub records_read_at: Option<Millis>,
     /// Whether the leader's LSO passes the transaction that holds it back.
     pub transaction: Recovery,
     /// The condition that blocks writes in the end, if they need repair.
     pub writes_blocked_by: Option<Blocker>,
-    /// Whether the controller's periodic preferred leader election replaced the leader before
-    /// everything had recovered.
-    pub is_rebalanced: bool,
 }
 
 /// A copy of a finished simulation that keeps running.
@@ -139,10 +134,7 @@ impl LookAhead {
 
         while let Some(event) = self.recorder.events.pop() {
             match event.kind {
-                EventKind::PartitionChanged { reason, .. } => {
-                    self.outlook.is_rebalanced |= reason == ChangeReason::LeaderRebalance;
-                    self.extend_horizon();
-                }
+                EventKind::PartitionChanged { .. } => self.extend_horizon(),
                 EventKind::Appended {
                     broker,
                     send: Some(_),
@@ -182,10 +174,10 @@ impl LookAhead {
         let unstable = cluster.acting_leader().and_then(|b| b.log.first_unstable());
         let mut log_end = Offset(u64::MAX);
         let mut is_served = false;
-        let mut read_at = None;
+        let mut is_read = false;
         let mut transaction_ended = unstable.is_none();
 
-        while !(is_served && read_at.is_some() && transaction_ended) {
+        while !(is_served && is_read && transaction_ended) {
             let consumer = &self.simulation.cluster.consumer;
             let before = consumer.in_flight.zip(consumer.connected_to);
             if !self.advance(self.horizon) {
@@ -214,15 +206,12 @@ impl LookAhead {
             } else {
                 leader.hw()
             };
-            if consumer.position.min(readable) >= log_end {
-                read_at.get_or_insert(self.simulation.now);
-            }
+            is_read |= consumer.position.min(readable) >= log_end;
             transaction_ended |= leader.log.first_unstable() != unstable;
         }
 
         self.outlook.reads = self.recovery(is_served);
-        self.outlook.records = self.recovery(read_at.is_some());
-        self.outlook.records_read_at = read_at;
+        self.outlook.records = self.recovery(is_read);
         self.outlook.transaction = self.recovery(transaction_ended);
     }
 

@@ -263,13 +263,6 @@ impl Run {
         Instant::end_of(self.end)
     }
 
-    /// Returns the last event that has happened by `instant`.
-    pub fn last_event(&self, instant: Instant) -> Option<&Event> {
-        self.events_before(instant)
-            .checked_sub(1)
-            .and_then(|index| self.events.get(index))
-    }
-
     /// Returns the state at `instant`, replayed from the nearest checkpoint.
     ///
     /// A node handles each input atomically, so an instant among the events of one input gives the

@@ -10,10 +10,12 @@ use highwater_core::scenario::trace::Trace;
 use highwater_core::scenario::{Script, time};
 use highwater_core::sim::{self, json as run_json, replay};
 use highwater_i18n::answer;
+use highwater_i18n::entry::describe_forecast;
 use highwater_i18n::transcript::{Detail, transcript, verdict_text};
 use highwater_i18n::warnings::{WarningSeverity, script_warnings, traffic_pause, warnings};
 use highwater_i18n::{Locale, Text, other_clients, prevention, say};
 use highwater_summary::Analysis;
+use highwater_summary::forecast::Forecast;
 use highwater_summary::prevention::{Prevention, PreventionJson};
 use highwater_summary::trial::AnalyzedRun;
 use serde::Serialize;
@@ -143,18 +145,19 @@ impl Args {
             ));
         }
 
-        out.push_str(&format!(
-            "\n{}\n",
-            answer::format_lines(&text, &summary.answer).join("\n")
-        ));
-        if self.story
-            && let Some(found) = Prevention::of(AnalyzedRun::new(script, &analysis))
-        {
-            out.push_str(&format!(
-                "{}\n",
-                prevention::format_remedy_lines(&text, &found).join("\n")
-            ));
+        let mut lines = answer::format_tiles(&text, &summary.answer);
+        let analyzed = AnalyzedRun::new(script, &analysis);
+        // Without `--story`, every entry and finding has been printed already.
+        if self.story {
+            lines.extend(answer::format_explanation(&text, &summary.answer));
         }
+        lines.extend(Forecast::of(analyzed, run).map(|it| describe_forecast(&text, &it)));
+        if self.story
+            && let Some(found) = Prevention::of(analyzed)
+        {
+            lines.extend(prevention::format_remedy_lines(&text, &found));
+        }
+        out.push_str(&format!("\n{}\n", lines.join("\n")));
 
         for warning in script_warnings(&text, script, run) {
             let label = match warning.severity {

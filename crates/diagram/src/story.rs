@@ -138,6 +138,8 @@ pub struct SceneHeading {
     /// How the scene contributed to the run's data loss or delay.
     pub role: Role,
     pub is_cause: bool,
+    /// Whether the scene is a cause because of a fault. Folds keep those longest.
+    pub is_fault: bool,
     /// Whether the scene is the initial state or a send, rather than something that happens to the
     /// cluster.
     pub is_routine: bool,

@@ -1,8 +1,6 @@
 //! Formats a run's [`Answer`], its four-part summary (Data, Copies, Writes and Reads), as
 //! translated text.
 
-mod cause;
-
 use highwater_core::kafka::ids::{BrokerSet, Millis};
 use highwater_summary::answer::{Availability, Data, FrozenHw, Keepers, Period};
 use highwater_summary::logs::LogDifference;
@@ -10,9 +8,9 @@ use highwater_summary::results::Interruption;
 pub use highwater_summary::{Answer, AnswerJson, Part, Severity, Timeout};
 use highwater_summary::{ClientDelay, DelayKind, SendFailure, Service};
 
-pub use cause::*;
-
 use crate::arg::{Arg, broker_list, list};
+use crate::entry::{format_list, main_statement};
+use crate::headline::paragraph;
 use crate::impact::{blocker, duration};
 use crate::keys::slot;
 use crate::{Key, Text, say};
@@ -174,17 +172,33 @@ pub fn format_grid_line(text: &Text, answer: &Answer, of: Part) -> String {
     }
 }
 
-/// Formats the answer's Data, Copies, Writes and Reads, one per line, then a line with the cause if
-/// there is one.
+/// Formats the answer's Data, Copies, Writes and Reads, one per line.
+pub fn format_tiles(text: &Text, answer: &Answer) -> Vec<String> {
+    Part::ALL
+        .map(|part| format_part(text, answer, part).line(text))
+        .into()
+}
+
+/// The [tiles](format_tiles), and then the [cause](short_cause) if there is one.
 pub fn format_lines(text: &Text, answer: &Answer) -> Vec<String> {
-    let mut lines: Vec<_> = Part::ALL
-        .map(|each| format_part(text, answer, each).line(text))
-        .into();
-    let cause = explain_cause(text, answer);
-    if !cause.is_empty() {
-        lines.push(cause);
-    }
+    let mut lines = format_tiles(text, answer);
+    lines.extend(main_statement(text, answer, answer.main_part()));
     lines
+}
+
+/// Formats the list of the run's result and its closing lines, one per line.
+pub fn format_explanation(text: &Text, answer: &Answer) -> Vec<String> {
+    let explanation = answer.explain(answer.main_part());
+    let closing = explanation.closing.iter().map(|it| paragraph(text, it));
+    format_list(text, &explanation.list)
+        .into_iter()
+        .chain(closing)
+        .collect()
+}
+
+/// The cause of the run's result in one statement. Empty if there is nothing to explain.
+pub fn short_cause(text: &Text, answer: &Answer) -> String {
+    main_statement(text, answer, answer.main_part()).unwrap_or_default()
 }
 
 /// A result such as "stopped for 10.1 s", and its notes, such as "1 send was rejected".

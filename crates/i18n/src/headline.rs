@@ -1,23 +1,15 @@
 //! Formats [`Answer::full`], which holds every finding about a run, as translated text.
 
-mod cause;
-mod delay;
 mod failure;
-mod fault;
-mod finding;
 mod loss;
 mod notes;
 mod outage;
 mod outcome;
 mod records;
-mod repair;
 
-use highwater_summary::Answer;
+use highwater_summary::{Answer, Finding};
 
-pub use cause::{cause_clause, describe_timeout, present_clause};
-pub(crate) use finding::gist;
-pub use finding::{paragraph, sentences};
-pub use loss::describe as loss_sentences;
+pub(crate) use failure::leader_move_name;
 pub(crate) use notes::rejected_marker;
 pub use outcome::describe_simulation_limit;
 
@@ -28,7 +20,7 @@ use crate::Text;
 pub struct Headline {
     /// One or two short sentences: whether records were lost, and the worst other problem.
     pub title: String,
-    /// Causes and further findings, the most important first.
+    /// Further findings, the most important first.
     pub details: Vec<String>,
 }
 
@@ -41,15 +33,14 @@ pub fn headline(text: &Text, answer: &Answer) -> Headline {
     }
 }
 
-/// Like [`headline`], for a page that shows only the answer's [short cause](crate::answer::short_cause).
-/// The details begin with the whole cause.
-pub fn full_verdict(text: &Text, answer: &Answer) -> Headline {
-    let mut answer = answer.clone();
-    answer
-        .full
-        .details
-        .retain(|it| !answer.reasons.contains(it));
-    answer.reasons.retain(|it| !answer.full.title.contains(it));
-    answer.full.details.splice(..0, answer.reasons.clone());
-    headline(text, &answer)
+/// Describes a finding in one or more sentences.
+pub fn paragraph(text: &Text, finding: &Finding) -> String {
+    match finding {
+        Finding::Outcome(it) => text.sentences(outcome::describe(text, it)),
+        Finding::Loss(it) => loss::describe(text, it),
+        Finding::Record(it) => records::describe(text, it),
+        Finding::Outage(it) => outage::describe(text, it),
+        Finding::Failure(it) => failure::describe(text, it),
+        Finding::Note(it) => text.sentences(notes::describe(text, it)),
+    }
 }

@@ -11,6 +11,7 @@ use super::Text;
 use super::arg::millis;
 use super::because::Narrator;
 use super::describe::record_line;
+use super::entry::format_list;
 use super::headline::headline;
 use crate::say;
 
@@ -157,7 +158,7 @@ pub fn line(narrator: &Narrator<'_>, event: &Event) -> String {
     )
 }
 
-/// Formats the verdict: its title, one line per detail, and one line per record.
+/// Formats the verdict: its title, one line per entry, one per detail, and one line per record.
 pub fn verdict_text(text: &Text, run: &Run) -> String {
     let Analysis {
         verdict,
@@ -172,6 +173,7 @@ pub fn verdict_text(text: &Text, run: &Run) -> String {
 
     [headline.title]
         .into_iter()
+        .chain(format_list(text, &summary.answer.entries))
         .chain(headline.details)
         .chain(records)
         .map(|line| line + "\n")

@@ -250,17 +250,19 @@ pub fn script_warnings(text: &Text, script: &Script, run: &Run) -> Vec<Warning> 
     all
 }
 
-/// Whether a voter fails, and the run does not model which voter is the active controller.
+/// Whether a minority of the voters fails, and the run does not model which voter is the active controller.
 fn assumes_controller_survives(script: &Script) -> bool {
     let voters = 0..script.placement().voters().len();
-    let loses_voter = |statement: &Statement| {
-        voters
+    // No controller survives once the quorum is lost.
+    let loses_minority = |statement: &Statement| {
+        let failed = voters
             .clone()
-            .any(|place| statement.leaves_voter_failed(place))
+            .filter(|place| statement.leaves_voter_failed(*place));
+        (1..voters.len().div_ceil(2)).contains(&failed.count())
     };
     let has_active_voter = script.placement().active_voter().is_some()
         && script.settings().rules.controller == ControllerKind::KRaft;
-    !has_active_voter && script.statements().iter().any(loses_voter)
+    !has_active_voter && script.statements().iter().any(loses_minority)
 }
 
 fn release_notes(text: &Text, settings: &Settings) -> Vec<String> {

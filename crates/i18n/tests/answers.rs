@@ -4,34 +4,62 @@
 use highwater_core::kafka::event::EventKind;
 use highwater_core::kafka::ids::Millis;
 use highwater_core::kafka::settings::Acks;
-use highwater_core::scenario::parse;
+use highwater_core::scenario::Script;
 use highwater_core::sim::impact::Blocker;
 use highwater_core::sim::{self, Run};
-use highwater_i18n::answer::{Answer, format_lines};
+use highwater_i18n::answer::{Answer, format_explanation, format_tiles};
 use highwater_i18n::because::because;
+use highwater_i18n::entry::{describe_forecast, format_list};
 use highwater_i18n::headline::headline;
 use highwater_i18n::transcript::{Detail, transcript};
 use highwater_i18n::{Text, every_language};
 use highwater_summary::answer::Period;
+use highwater_summary::forecast::Forecast;
 use highwater_summary::prevention::Problem;
-use highwater_summary::{Part, Severity};
+use highwater_summary::trial::AnalyzedRun;
+use highwater_summary::{Analysis, Part, Severity};
 use test_harness::random;
 
-/// Runs a file of `scenarios/` or `tests/reports/` with these settings, or a script with " / "
+/// Reads a file of `scenarios/` or `tests/reports/` with these settings, or a script with " / "
 /// between its lines.
-fn run(script: &str, settings: &str) -> Run {
+fn read(script: &str, settings: &str) -> Script {
     let root = env!("CARGO_MANIFEST_DIR");
     let read = |folder| std::fs::read_to_string(format!("{root}/{folder}/{script}.hw"));
     let text = read("../../scenarios").or(read("tests/reports"));
-    let mut scenario = parse(&text.unwrap_or(script.replace(" / ", "\n"))).unwrap();
-    for (name, value) in settings.split(' ').filter_map(|pair| pair.split_once('=')) {
-        highwater_core::scenario::names::set(&mut scenario.settings, name, value).unwrap();
-    }
-    sim::run(&scenario)
+    let script = Script::parse(&text.unwrap_or(script.replace(" / ", "\n"))).unwrap();
+    let settings: Vec<_> = settings
+        .split(' ')
+        .filter_map(|it| it.split_once('='))
+        .collect();
+    script.with_settings(&settings).unwrap()
 }
 
+fn run(script: &str, settings: &str) -> Run {
+    sim::run(read(script, settings).scenario())
+}
+
+/// The tiles, the result's list with its closing lines, and the forecast.
 fn words(script: &str, settings: &str) -> String {
-    format_lines(&Text::english(), &Answer::of(&run(script, settings))).join(" | ")
+    let (text, script) = (Text::english(), read(script, settings));
+    let run = sim::run(script.scenario());
+    let analysis = Analysis::of(&run);
+    let forecast = Forecast::of(AnalyzedRun::new(&script, &analysis), &run);
+
+    let mut lines = format_tiles(&text, &analysis.summary.answer);
+    lines.extend(format_explanation(&text, &analysis.summary.answer));
+    lines.extend(forecast.map(|it| describe_forecast(&text, &it)));
+    lines.join(" | ")
+}
+
+fn full_verdict(script: &str, settings: &str) -> String {
+    let (text, answer) = (Text::english(), Answer::of(&run(script, settings)));
+    let full = headline(&text, &answer);
+    let lines = [
+        vec![full.title],
+        format_list(&text, &answer.entries),
+        full.details,
+    ];
+    lines.concat().join(" | ")
 }
 
 /// Checks that the answer has these phrases, separated by " … ", in order.
@@ -43,8 +71,7 @@ fn assert_answer(script: &str, settings: &str, phrases: &str) {
 /// Like [`assert_answer`], for the answer followed by the full verdict.
 #[track_caller]
 fn assert_in_full(script: &str, settings: &str, phrases: &str) {
-    let full = headline(&Text::english(), &Answer::of(&run(script, settings)));
-    let all = [words(script, settings), full.title, full.details.join(" ")];
+    let all = [words(script, settings), full_verdict(script, settings)];
     assert_phrases(&all.join(" | "), phrases);
 }
 
@@ -64,7 +91,7 @@ fn durations_are_those_of_the_application() {
         ),
         (
             "two-stalls-in-a-row",
-            "Writes: stopped for 18 s … Broker 1 crashed … Broker 3 stalled",
+            "Writes: stopped for 18 s … Leader 1 crashes … Broker 3 stalls",
         ),
         (
             "consumer-on-dead-host",
@@ -72,7 +99,7 @@ fn durations_are_those_of_the_application() {
         ),
         (
             "consumer-on-stale-leader",
-            "Reads: stopped for 288.9 s … kept polling former leader 1",
+            "Reads: stopped for 288.9 s … keeps polling old leader 1",
         ),
         (
             "produce / after 1s kill 2 / then await-fenced 2",
@@ -83,7 +110,7 @@ fn durations_are_those_of_the_application() {
             "Writes: acks took up to",
         ),
     ] {
-        assert_answer(script, "", phrases);
+        assert_in_full(script, "", phrases);
     }
 }
 
@@ -108,11 +135,11 @@ fn an_outage_is_endless_idle_or_repeated_where_that_is_so() {
         // expires.
         (
             "at 1s kill 3 / at 2s start 3",
-            "Writes: unavailable for 9 s … Broker 3 crashed … to leave the ISR … broker.session.timeout.ms",
+            "Writes: unavailable for 9 s … Broker 3 crashes … still counts as in sync … broker.session.timeout.ms",
         ),
         (
             "endless-stop",
-            "Writes: still stopped (it lasts until repaired … while the controller was down",
+            "Writes: still stopped (it lasts until repaired … for as long as the controller is down",
         ),
         (
             "set client=java / at 1s cut producer 1 / at 2s produce / at 10m heal-link producer 1",
@@ -120,7 +147,7 @@ fn an_outage_is_endless_idle_or_repeated_where_that_is_so() {
         ),
         (
             "one-broker-missing",
-            "Writes: unavailable for 18.9 s … Broker 3 crashed",
+            "Writes: unavailable for 18.9 s … Broker 3 crashes",
         ),
         (
             "at 1s blackhole 1",
@@ -136,7 +163,7 @@ fn an_outage_is_endless_idle_or_repeated_where_that_is_so() {
         ),
         (
             "set acks=1 / at 0 pause-fetch 2,3 / at 1s produce / at 2s kill 1 / at 20s kill 2,3",
-            "m1 lost … still stopped (the latest of 2 outages … With acks=1 … stopped since 20 s … each of brokers 2 and 3, because the whole ELR crashed",
+            "m1 lost … still stopped (the latest of 2 outages … With acks=1 … still held up at the end … each of brokers 2 and 3, because the whole ELR crashed",
         ),
         // The consumer's next metadata refresh would end this one.
         (
@@ -176,7 +203,7 @@ fn an_outage_that_outlasts_the_run_needs_repair_or_names_the_timer_that_ends_it(
             "then stop 1 / then start 1 / then await-isr 1,2,3 / then cut producer 2",
             "auto.leader.rebalance.enable=true",
             false,
-            "Writes: still stopped … ends by itself) … could not reach leader 2 … leader.imbalance.check.interval.seconds",
+            "Writes: still stopped … ends by itself) … cannot reach leader 2 … writes resume at 300 s",
         ),
         (
             UNCLEAN,
@@ -188,7 +215,7 @@ fn an_outage_that_outlasts_the_run_needs_repair_or_names_the_timer_that_ends_it(
             UNCLEAN,
             "min.insync.replicas=2",
             true,
-            "until repaired) … Reads: still stopped … ends by itself) … Even after that wait, writes stay stopped: below min ISR",
+            "until repaired) … Reads: still stopped … ends by itself) … To write again, restart broker",
         ),
     ] {
         assert_answer(script, settings, phrases);
@@ -252,7 +279,8 @@ fn a_rejected_marker_is_shown_and_explains_the_wait_of_the_next_transaction() {
         if let Some(second) = sim::impact(&run).record(2) {
             let reason = second.ack.as_ref().unwrap().held_by();
             assert_eq!(reason, Some(&Blocker::PreviousTransaction(1)), "{script}");
-            let is_explained = verdict.contains("until the marker of transaction 1 was committed");
+            let is_explained =
+                verdict.contains("until the marker of its transaction 1 is committed");
             assert_eq!(is_explained, is_pending, "{script}: {verdict}");
         }
     }
@@ -263,7 +291,7 @@ fn the_cause_names_what_caused_the_problem() {
     for (script, phrases) in [
         (
             "marker-lost-in-unclean-election",
-            "Data: commit marker lost … Reads: still stopped … until repaired … without the marker … no timeout",
+            "Data: commit marker lost … Reads: still stopped … until repaired … Without the marker … no timeout",
         ),
         (
             "at 3s restart-consumer 0 epoch=2",
@@ -271,7 +299,7 @@ fn the_cause_names_what_caused_the_problem() {
         ),
         (
             "full-disks-on-0-10",
-            "3 records lost (m1–m3) … truncated its log to a stale HW … Unclean election",
+            "3 records lost (m1–m3) … truncates its log to its own, stale HW … unclean election",
         ),
         (
             "rack-read-one-second",
@@ -287,7 +315,7 @@ fn the_cause_names_what_caused_the_problem() {
         ),
         (
             "set client=java min.insync.replicas=3 / at 2.8s kill 1 / at 12.2s produce / at 13.6s start 1",
-            "stopped for 11.9 s … Broker 1 crashed … replicas for min.insync.replicas=3. Reads waited for the controller",
+            "stopped for 11.9 s … Leader 1 crashes. Nobody leads … Writes need 3 in sync (min.insync.replicas)",
         ),
     ] {
         assert_answer(script, "", phrases);
@@ -300,7 +328,7 @@ fn a_loss_without_an_election_blames_none() {
     assert_answer(
         wiped,
         "",
-        "m1 lost … Broker 1 lost its disk, and no replica that can be elected",
+        "m1 lost … Leader 1 loses its disk … No broker that can be elected has m1",
     );
     let reused = "then produce producer=x seq=0 / then produce producer=x seq=0";
     assert_answer(reused, "", "m2 lost … as a retry without an append");
@@ -324,7 +352,7 @@ fn a_timeout_that_the_model_fixes_is_named_as_kafkas_default() {
         let script = format!(
             "set client=java voters={broker}:active,2,4 brokers=1,2,3,4 replicas=1,2,3 / at 1s kill {broker}"
         );
-        let phrases = format!("{election} … broker.session.timeout.ms = 9 s, checked");
+        let phrases = format!("{election} … broker.session.timeout.ms = 9 s");
         assert_answer(&script, "", &phrases);
     }
     let setup = "socket.connection.setup.timeout.ms, by default 10 s";
@@ -334,7 +362,7 @@ fn a_timeout_that_the_model_fixes_is_named_as_kafkas_default() {
         "request.timeout.ms=5000",
         &format!("The producer … {setup}"),
     );
-    assert_answer(
+    assert_in_full(
         silent,
         "consumer.request.timeout.ms=1000 broker.session.timeout.ms=4000",
         &format!("consumer … {setup}"),
@@ -357,7 +385,7 @@ fn data_and_copies_name_what_happened() {
         (
             "first-back-leads",
             "",
-            "4 records lost … m3–m6 … made broker 3 the leader",
+            "4 records lost … m3–m6 … elects broker 3",
         ),
         (
             "wait 1s",
@@ -400,7 +428,13 @@ fn random_answers_agree_with_their_runs() {
         }
         for text in &languages {
             assert!(
-                !format_lines(text, &answer).concat().contains(['{', '}']),
+                ![
+                    format_tiles(text, &answer),
+                    format_explanation(text, &answer)
+                ]
+                .concat()
+                .concat()
+                .contains(['{', '}']),
                 "seed {seed}"
             );
         }
@@ -450,7 +484,7 @@ fn failed_sends_are_grouped_by_the_error_that_the_application_gets() {
         "failed-sends",
         "",
         "producer unsure of 5 records (m10–m14; … 171 sends failed, 5 with an unknown result … \
-         m10–m180 failed with TimeoutException after up to 120 s (delivery.timeout.ms). \
+         m10–m180 failed with TimeoutException after up to 120 s (delivery.timeout.ms). … \
          The leader had rejected attempts to write them: 2 replicas in sync, min.insync.replicas=3 (NOT_ENOUGH_REPLICAS). … \
          An attempt to send m10–m14 ended without showing \
          the producer whether they were written.",
@@ -503,7 +537,11 @@ fn a_failed_send_names_the_limit_that_ran_out() {
             "",
             "m2 failed with NOT_LEADER_FOR_PARTITION … left (retries=0)",
         ),
-        ("acks-0-to-all", "acks=all", "was dead … m2 … (retries=0)"),
+        (
+            "acks-0-to-all",
+            "acks=all",
+            "declares broker 1 dead … m2 … (retries=0)",
+        ),
         (
             SMALL_ISR,
             "retries=3",
@@ -547,23 +585,23 @@ fn a_lost_record_that_was_never_committed_says_what_kept_it_uncommitted() {
         (
             "uncommitted",
             "",
-            "With acks=1 … That record was never committed, because the ISR was below min.insync.replicas=3.",
+            "Broker 2 shuts down … With acks=1, leader 1 acks m1, which broker 2 never gets … eligible (ELR). Broker 2 lacks m1",
         ),
         (
             "uncommitted",
             "acks=0",
-            "The new leader lacked m1, which was never committed because the ISR was below min.insync.replicas=3.",
+            "With acks=0, the producer sends m1, which broker 2 never gets … Broker 2 lacks m1 … restart broker 3.",
         ),
         (
             "at 0 pause-fetch 2 / at 1s produce / at 2s kill 1",
             "acks=1",
-            "With acks=1 … never committed, because broker 2 had not fetched it.",
+            "Broker 2 stalls … With acks=1 … which broker 2 never gets",
         ),
         // The reason keeps its place beside a second cause.
         (
             "reads-said-twice",
             "",
-            "never committed, because leader 1 was cut off from its followers. Broker 2 took over without them.",
+            "Leader 1 is cut off … acks 17 records, which broker 2 never gets … lacks 17 acked records",
         ),
     ] {
         assert_answer(script, settings, phrases);
@@ -575,7 +613,7 @@ fn the_cause_line_explains_the_two_largest_losses() {
     assert_answer(
         "set client=java acks=0 min.isr=1 / at 0 traffic every 500ms for 90s / at 7.8s stop 1 / at 11.7s isolate 2",
         "",
-        "158 records lost, never acked (m16 and m24–m180; … Broker 2 appended m39–m180 … The new leader lacked m24–m38",
+        "158 records lost, never acked (m16 and m24–m180; … lacks 15 records … Old leader 2 … takes 142 records",
     );
 }
 
@@ -614,12 +652,9 @@ fn an_outage_that_outlasts_the_run_has_its_start_in_the_full_verdict() {
         ("at 1s isolate 1 / at 20s check", "", "10.1 s"),
         ("four-toggles", "min.insync.replicas=3", "8 ms"),
     ] {
-        let full = headline(&Text::english(), &Answer::of(&run(script, settings)));
-        let full = [full.title, full.details.join(" ")].concat();
-        assert!(
-            full.contains(&format!("stopped since {start}.")),
-            "{script}: {full}"
-        );
+        let full = full_verdict(script, settings);
+        let forms = [format!("stopped since {start}."), format!(" {start}  ")];
+        assert!(forms.iter().any(|it| full.contains(it)), "{script}: {full}");
     }
 }
 
@@ -690,7 +725,7 @@ fn an_ignored_unclean_setting_is_not_quoted_as_off() {
     assert_answer(
         "set version=3.9 / then stop 2,3 / then kill 1 / then await-fenced 1 / then start 2",
         "",
-        "broker 1, which was in sync last (ISR), as unclean.leader.election.enable=false rules out",
+        "broker 1, which was in sync last (ISR). Broker 2 is up but out of sync, and unclean election is off",
     );
 }
 
@@ -761,7 +796,7 @@ fn a_stale_leader_that_serves_every_send_causes_no_outage() {
     assert_answer(
         "split-brain-min-isr-1",
         "unclean.leader.election.enable=true",
-        "10 records lost (m1–m10) … Writes: never stopped | Reads: never stopped … went on acknowledging … m10",
+        "10 records lost (m1–m10) … Writes: never stopped | Reads: never stopped … does not know that it is replaced, and acks m6–m10",
     );
 }
 
@@ -825,7 +860,7 @@ fn writes_do_not_resume_while_acks_are_too_slow() {
         assert_answer(
             "false-resume",
             retries,
-            "Writes: still stopped … broker 3 in the ISR … 303 ms … request.timeout.ms = 100 ms",
+            "Writes: still stopped … broker 3 in sync … 303 ms … request.timeout.ms = 100 ms",
         );
     }
     assert_answer(
@@ -838,7 +873,7 @@ fn writes_do_not_resume_while_acks_are_too_slow() {
     assert_answer(
         &repaired,
         "retries=0",
-        "Writes: stopped for 18 s … broker 3 in the ISR",
+        "Writes: stopped for 18 s … broker 3 in sync",
     );
 }
 
@@ -886,7 +921,7 @@ fn no_fetch_timeout_is_blamed_for_a_follower_that_stays_paused() {
     assert_answer(
         "set replicas=3,1,2 brokers=1,2,3,4 / at 45ms pause-fetch 2 / then reassign 3,1,4",
         "",
-        "Broker 2 stalled, and the partition waited for it, because it was in the ISR.",
+        "Broker 2 stalls. With acks=all, writes wait for broker 2, which still counts as in sync.",
     );
 }
 

@@ -53,7 +53,9 @@ impl Example {
 
     fn told(&self) -> String {
         let text = Text::english();
-        let mut lines = answer::format_lines(&text, &self.analysis.summary.answer);
+        let found = &self.analysis.summary.answer;
+        let mut lines = answer::format_tiles(&text, found);
+        lines.extend(answer::format_explanation(&text, found));
         if let Some(found) = Prevention::of(AnalyzedRun::new(&self.script, &self.analysis)) {
             lines.extend(prevention::format_remedy_lines(&text, &found));
         }
@@ -99,7 +101,7 @@ fn a_follower_that_is_400_records_behind_holds_the_hw() {
     example.says(&[
         "Writes: never stopped",
         "Reads: up to 45 s late",
-        "Broker 3 stalled, and reads waited for it to leave the ISR",
+        "Broker 3 stalls. Reads wait for broker 3, which still counts as in sync",
         "Offsets 1100–1199 were hidden from consumers for 45 s.",
     ]);
 }
@@ -108,7 +110,7 @@ fn a_follower_that_is_400_records_behind_holds_the_hw() {
 fn logs_that_end_at_6_4_and_5_hide_two_records() {
     let example = post("logs-6-4-5", &[]);
     assert_eq!(example.waits(), [(4, 6, Some(45), false)]);
-    example.says(&["Reads: up to 45 s late", "Broker 2 stalled", "Offsets 4–5"]);
+    example.says(&["Reads: up to 45 s late", "Broker 2 stalls", "Offsets 4–5"]);
 }
 
 #[test]
@@ -128,7 +130,8 @@ fn writes_stop_longest_with_one_replica_in_sync() {
     post("isr-3-2-1", &[]).says(&[
         "Writes: stopped twice, longest 27 s\n",
         "Reads: nothing new for 27 s\n",
-        "Broker 2 stalled at 25.2 s, and writes had too few healthy replicas",
+        "25.2 s  Broker 2 stalls",
+        "Writes need 2 in sync (min.insync.replicas)",
     ]);
 }
 
@@ -271,7 +274,7 @@ fn no_release_is_blamed_for_logs_that_differ_on_every_release() {
     for version in ["1.1", "4.4"] {
         example(script, &[("version", version)]).says(&[
             "Data: logs differ at offset 4\n",
-            "HW. The logs already differed there at the start",
+            "HW.\nThe logs already differed there at the start",
             "found no safeguard",
         ]);
     }
@@ -291,7 +294,7 @@ fn one_late_ack_does_not_end_an_outage() {
     for second_stall in ["at 16s", "at 10s"] {
         example(&script.replace("at 16s", second_stall), &[]).says(&[
             "\nWrites: still stopped (it lasts until repaired;",
-            "Writes have been stopped since 5 s",
+            " 5 s  Broker 3 stalls. With acks=all, writes wait",
         ]);
     }
 }

@@ -3,6 +3,7 @@
 use highwater_core::kafka::rules::ControllerKind;
 use highwater_core::scenario::parse;
 use highwater_core::sim::{self, Run};
+use highwater_i18n::entry::format_list;
 use highwater_i18n::headline::headline;
 use highwater_i18n::transcript::{Detail, transcript};
 use highwater_i18n::{Text, every_language};
@@ -24,7 +25,8 @@ fn run(script: &str) -> Run {
 
 fn words(text: &Text, answer: &Answer) -> String {
     let headline = headline(text, answer);
-    text.sentences([headline.title].into_iter().chain(headline.details))
+    let entries = format_list(text, &answer.entries);
+    text.sentences([vec![headline.title], entries, headline.details].concat())
 }
 
 /// Checks that the verdict has these phrases, separated by " … ", in order.
@@ -43,7 +45,7 @@ fn with_unclean_election_no_particular_replica_is_awaited() {
     let script = read("crates/i18n/tests/reports/first-back-leads");
     assert_verdict(
         &script,
-        "unavailable for 20 s … Nobody led while the controller had no available replica",
+        "Nobody leads: the controller has no broker to elect",
     );
 }
 
@@ -51,7 +53,7 @@ fn with_unclean_election_no_particular_replica_is_awaited() {
 fn a_crash_is_an_outage_and_a_clean_handover_is_not() {
     assert_verdict(
         "at 0 produce / at 10 kill 1",
-        "Nothing was lost. Writes were unavailable for 10.1 s (nothing was sent then). … broker 1 was dead (broker.session.timeout.ms = 9 s",
+        "Nothing was lost. Writes were unavailable for 10.1 s (nothing was sent then). … declares broker 1 dead (broker.session.timeout.ms = 9 s",
     );
     assert_verdict(
         "set version=2.2 / at 0 produce / at 10 kill 1",
@@ -68,9 +70,12 @@ fn replacing_a_leader_that_was_cut_off_is_not_a_clean_handover() {
     for (step, phrases) in [
         (
             "isolate 1",
-            "Leader 1 lost contact … until 10.1 s (broker.session.timeout.ms … cut off from brokers 2 and 3",
+            "Leader 1 is cut off … cannot replicate … 10.1 s … (broker.session.timeout.ms",
         ),
-        ("cut-controller 1", "Leader 1 lost contact"),
+        (
+            "cut-controller 1",
+            "Leader 1 is cut off from the controller",
+        ),
     ] {
         let script = format!("then produce / then {step} / after 20s check");
         assert_verdict(&script, phrases);
@@ -87,15 +92,15 @@ fn a_stall_is_explained_across_retries() {
     for (steps, phrases) in [
         (
             "then pause-fetch 3 / then produce",
-            "Writes stopped for … Broker 3, the slowest … (replica.lag.time.max.ms = 30 s",
+            "Writes stopped for … wait for broker 3 … (replica.lag.time.max.ms = 30 s",
         ),
         (
             "then kill-controller / then kill 3 / then produce / after 60s start-controller",
-            "Writes stopped for … waited for broker 3, which could not be removed from the ISR while the controller was down",
+            "Writes stopped for … wait for broker 3, which counts as in sync for as long as the controller is down",
         ),
         (
             "then kill-controller / then pause-fetch 3 / then produce",
-            "could not be removed from the ISR",
+            "for as long as the controller is down",
         ),
     ] {
         assert_verdict(
@@ -112,7 +117,7 @@ fn the_session_timeout_is_blamed_only_if_it_decided_the_outage() {
     };
     assert_verdict(
         &script("12s"),
-        "then). Nobody led while the controller waited for broker 1, which has the only replica.",
+        "then). … the controller waits for broker 1, which has the only replica.",
     );
     assert_verdict(&script("1s"), "broker.session.timeout.ms");
 }
@@ -123,7 +128,7 @@ fn a_stall_that_ends_below_min_isr_is_one_outage() {
         read("scenarios/stalled-follower").replacen("\nset ", "\nset min.insync.replicas=3 ", 1);
     assert_verdict(
         &script,
-        "stopped for 14.1 s … lacked broker 3, which left it below min.insync.replicas=3",
+        "stopped for 14.1 s … stops counting broker 3 as in sync … need 3 in sync (min.insync.replicas)",
     );
 }
 
@@ -131,23 +136,23 @@ fn a_stall_that_ends_below_min_isr_is_one_outage() {
 fn a_silent_loss_has_its_own_cause() {
     assert_verdict(
         "set acks=0 / then produce / at 1s stop 1 / at 1.1s produce",
-        "silently lost: m2. m2 was rejected: … old leader after a controlled shutdown, and",
+        "silently lost: m2. … Leader 1 shuts down … does not lead rejects m2",
     );
     assert_verdict(
         "set acks=0 / then produce / at 1.1s produce to=2",
-        "silently lost: m2. m2 was rejected: the request went to a broker that was not the leader",
+        "silently lost: m2. … A broker that does not lead rejects m2",
     );
     assert_verdict(
         "set acks=0 / then produce / at 1.1s produce lose=request",
-        "silently lost: m2. No leader appended m2, sent at 1.1 s, and",
+        "silently lost: m2. 1.1 s  No leader appends m2",
     );
     assert_verdict(
         "set acks=0 / then pause-fetch 2 / then pause-fetch 3 / after 1s produce / after 10ms kill 1",
-        "The new leader lacked m1, which was never committed because broker 2 had not fetched it",
+        "m1, which broker 2 never gets … in sync, but lacks m1",
     );
     assert_verdict(
         "set acks=0 / then pause-fetch 2 / after 1s produce / after 10ms kill 1",
-        "m1, which was never committed because broker 2 had not fetched it",
+        "Broker 2 stalls … m1, which broker 2 never gets",
     );
 }
 
@@ -168,11 +173,11 @@ fn reported_incidents_get_their_answer() {
         ),
         (
             "rf2-rolling-upgrade",
-            "Writes stopped for 61.7 s … waited for broker 1, which was in sync last",
+            "Writes stopped for 61.7 s … waits for broker 1, which was in sync last",
         ),
         (
             "new-broker-id",
-            "have been stopped since … waited for broker 1001",
+            "have been stopped since … waits for broker 1001",
         ),
         (
             "reassign-target-dies",
@@ -183,7 +188,7 @@ fn reported_incidents_get_their_answer() {
     }
     assert_verdict(
         &report("wipe-last-isr"),
-        "lost its disk … new disk did not trigger an election",
+        "loses its disk … new disk triggers no election",
     );
 }
 
@@ -200,15 +205,15 @@ fn standing_causes_are_named() {
         ),
         (
             "set version=3.6 replication.factor=1 / then produce",
-            "1 replica can never meet min.insync.replicas=2",
+            "need 2 in sync (min.insync.replicas), but the partition has only 1 replica",
         ),
         (
             "set acks=1 / then stop 2 / then stop 3 / then produce",
-            "m1 is still hidden … min.insync.replicas=2 hid new records",
+            "m1 is still hidden … New records stay hidden until 2 are in sync",
         ),
         (
             "then cut consumer 1 / then produce",
-            "could not reach leader 1",
+            "cannot reach leader 1",
         ),
     ] {
         assert_verdict(script, phrases);
@@ -258,7 +263,7 @@ fn an_aborted_record_has_not_survived() {
 fn a_power_loss_is_named_as_the_cause() {
     assert_verdict(
         "set replication.factor=1 / then produce / then power-loss 1 keep=0 / then start 1",
-        "lost: m1 … power failure",
+        "lost: m1 … loses power. No broker has m1 any more",
     );
 }
 
@@ -360,7 +365,7 @@ fn random_verdicts_are_consistent_and_fit_their_release() {
 fn a_timeout_of_zero_does_not_make_a_healthy_follower_too_slow() {
     assert_verdict(
         "set delivery.timeout.ms=0 / at 0 pause-fetch 3 / at 0 produce / at 5s resume-fetch 3",
-        "round trip to the leader needed 2 ms … delivery.timeout.ms = 0",
+        "still counts as in sync … TimeoutException after 0 ms (delivery.timeout.ms)",
     );
 }
 

@@ -9,7 +9,7 @@ use highwater_i18n::Text;
 use highwater_i18n::warnings::script_warnings;
 use highwater_summary::prevention::Prevention;
 use highwater_summary::trial::AnalyzedRun;
-use highwater_summary::{Analysis, Answer, Finding};
+use highwater_summary::{Analysis, Answer};
 
 fn run(text: &str, most_events: u32) -> (Script, Run) {
     let script = Script::parse(&text.replace(" / ", "\n")).expect("a valid script");
@@ -139,10 +139,9 @@ fn a_healthy_run_has_no_outage_wherever_it_is_cut_off() {
         // What the answer says about waits, which includes a read replica's earlier ones.
         let claims = |most_events| {
             let answer = Answer::of(&run(&script, most_events).1);
-            let stated = answer.reasons.iter().chain(&answer.full.details);
-            let causes = stated.filter_map(Finding::wait_cause).count();
+            let entries = answer.entries.entries.len();
             let delays = [answer.writes, answer.reads].map(|part| part.delay().0);
-            (delays, causes, answer.records_stay_hidden)
+            (delays, entries, answer.records_stay_hidden)
         };
         let before = claims(first - 10);
         assert!(

@@ -1,5 +1,6 @@
 //! The lab's state, commands, links and file formats, independent of any UI.
 
+pub mod cause;
 pub mod controls;
 pub mod difference;
 pub mod error_span;

@@ -1,15 +1,16 @@
 //! The short answer: one result and its reason. The lab and `answer=short` share it.
 
 use highwater_diagram::side::Side;
-use highwater_i18n::answer::{self, Part, PartText, Severity};
+use highwater_i18n::answer::{Part, PartText, Severity};
 use highwater_i18n::prevention::traffic_name;
 use highwater_i18n::{Text, say};
+use highwater_summary::Service;
 use highwater_summary::flip::Flip;
+use highwater_summary::forecast::OpenWait;
 use highwater_summary::prevention::Traffic;
 use highwater_summary::results::{Harm, Interruption, Results};
-use highwater_summary::{Finding, NoteFinding, Service};
 
-use crate::session::present::Present;
+use crate::cause::{self, Cause};
 use crate::session::{RunResult, Session};
 
 /// One tile of a session's runs, and why it says what it does.
@@ -19,8 +20,10 @@ pub struct ShortAnswer {
     pub results: Vec<(String, Severity)>,
     /// One line on the clients that are not the result. A figure and a comparison have none.
     pub clients: String,
-    /// The sentences of the cause, or of the reply to a flip.
-    pub reason: Vec<String>,
+    /// The cause, or the reply to a flip.
+    pub reason: Cause,
+    /// The wait whose forecast follows the reason.
+    pub open_wait: Option<OpenWait>,
     /// Whether a count in the reason grows as live play goes on. Screen readers must not hear each.
     pub is_counting: bool,
     /// Whether the session has a [flip](Session::flip).
@@ -38,15 +41,16 @@ impl ShortAnswer {
         };
 
         let reason = match &flip {
-            Some(flip) => reply(text, session, flip, part),
-            None if session.errors().is_empty() => cause_of_runs(text, session),
-            None => Vec::new(),
+            Some(flip) => Cause::of_lines(reply(text, session, flip, part)),
+            None if session.errors().is_empty() => cause_of_runs(text, session, part),
+            None => Cause::default(),
         };
         ShortAnswer {
             results: session.runs().map(result).collect(),
             clients: describe_clients(text, session, part),
             reason,
-            is_counting: is_counting(text, session, flip.as_ref()),
+            open_wait: session.open_wait(text).filter(|_| flip.is_none()),
+            is_counting: is_counting(session, flip.as_ref()),
             has_reply: flip.is_some(),
         }
     }
@@ -60,21 +64,24 @@ impl ShortAnswer {
             (tile.line(text), tile.severity)
         };
 
-        // A figure has no control for the hint to send a record.
-        let own = session.result();
-        let has_reason = session.compared().is_none()
-            && session.errors().is_empty()
-            && own.answer().reasons != [Finding::Note(NoteFinding::SendHint)];
+        let has_reason = session.compared().is_none() && session.errors().is_empty();
         let reason = match &flip {
             _ if !has_reason => Vec::new(),
             Some(flip) => reply(text, session, flip, part),
-            None => main_statement(text, session, own).into_iter().collect(),
+            None => cause::statement(text, session.result(), session.present(), part)
+                .into_iter()
+                .collect(),
         };
         ShortAnswer {
             results: session.runs().map(result).collect(),
             clients: String::new(),
-            reason,
-            is_counting: is_counting(text, session, flip.as_ref()),
+            reason: Cause::of_lines(reason),
+            // A published figure has no room for another line.
+            open_wait: session
+                .present()
+                .and_then(|_| session.open_wait(text))
+                .filter(|_| flip.is_none()),
+            is_counting: is_counting(session, flip.as_ref()),
             has_reply: flip.is_some(),
         }
     }
@@ -85,11 +92,12 @@ impl ShortAnswer {
 fn main_part(session: &Session, flip: Option<&Flip>) -> Part {
     let present = session.present();
     let runs: Vec<Results> = session.runs().map(|it| it.results(present)).collect();
-    let has = |part, severity| runs.iter().any(|it| it.severity(part) == severity);
-    let worst = |severity| {
-        let mut parts = Part::BY_SERIOUSNESS.into_iter();
-        parts.find(|part| has(*part, severity))
-    };
+    let rank = |part: &Part| runs.iter().filter_map(|it| it.rank(*part)).max();
+    let worst = Part::ALL
+        .into_iter()
+        .filter(|it| rank(it).is_some())
+        .max_by_key(rank);
+    let red = worst.filter(|part| runs.iter().any(|it| it.severity(*part) == Severity::Loss));
 
     let part = if !session.errors().is_empty() {
         None
@@ -103,9 +111,7 @@ fn main_part(session: &Session, flip: Option<&Flip>) -> Part {
         let stopped = clients.find(|it| !is_harmed && is_stopped(*it));
         stopped.map(Part::from)
     } else {
-        worst(Severity::Loss)
-            .or(flip.map(Flip::part))
-            .or_else(|| worst(Severity::Warning))
+        red.or(flip.map(Flip::part)).or(worst)
     };
     part.unwrap_or(Part::Data)
 }
@@ -171,7 +177,7 @@ fn reply(text: &Text, session: &Session, flip: &Flip, result: Part) -> Vec<Strin
     let run = session.compared().map_or(session.result(), |b| &b.result);
     let is_bad = run.results(session.present()).severity(result) >= Severity::Warning;
     let cause = if is_bad && flip.gain_and_price().all(|it| it.part() != result) {
-        main_statement(text, session, run)
+        cause::statement(text, run, session.present(), result)
     } else {
         None
     };
@@ -180,44 +186,29 @@ fn reply(text: &Text, session: &Session, flip: &Flip, result: Part) -> Vec<Strin
 }
 
 /// The cause of the session's runs. Runs with different causes get one statement each.
-fn cause_of_runs(text: &Text, session: &Session) -> Vec<String> {
-    let own = main_sentences(text, session, session.result());
-    let other = session.compared();
-    if other.is_none_or(|b| main_sentences(text, session, &b.result) == own) {
-        return own;
-    }
-
-    let lines = Side::enumerate(session.runs()).filter_map(|(side, result)| {
-        let statement = main_statement(text, session, result)?;
-        Some(say!(text, InRun, run = side.letter(), text = statement))
-    });
-    lines.collect()
-}
-
-fn main_sentences(text: &Text, session: &Session, run: &RunResult) -> Vec<String> {
-    let Some(now) = session.present() else {
-        return answer::main_sentences(text, run.answer());
+fn cause_of_runs(text: &Text, session: &Session, part: Part) -> Cause {
+    let present = session.present();
+    let Some(b) = session.compared() else {
+        return Cause::of_result(text, session.result(), present, part);
     };
-    let sentences = Present::new(text, run, now).cause().into_iter();
-    sentences.take(answer::MAX_SHORT_SENTENCES).collect()
+
+    let statements =
+        [session.result(), &b.result].map(|run| cause::statement(text, run, present, part));
+    let lines = match statements {
+        [a, b] if a == b => a.into_iter().collect(),
+        both => Side::enumerate(both)
+            .filter_map(|(side, words)| Some(say!(text, InRun, run = side.letter(), text = words?)))
+            .collect(),
+    };
+    Cause::of_lines(lines)
 }
 
-fn main_statement(text: &Text, session: &Session, run: &RunResult) -> Option<String> {
-    if session.present().is_some() {
-        main_sentences(text, session, run).into_iter().next()
-    } else {
-        answer::main_statement(text, run.answer())
-    }
-}
-
-fn is_counting(text: &Text, session: &Session, flip: Option<&Flip>) -> bool {
+fn is_counting(session: &Session, flip: Option<&Flip>) -> bool {
     let Some(now) = session.present() else {
         return false;
     };
     match flip {
         Some(flip) => flip.can_grow(),
-        None => session
-            .runs()
-            .any(|run| Present::new(text, run, now).is_counting()),
+        None => session.runs().any(|run| cause::is_counting(run, now)),
     }
 }

@@ -2,11 +2,12 @@
 //! reads stopped, and why.
 
 mod ack;
+mod closing;
 mod copies;
 mod data;
-mod delays;
 mod details;
 mod differing_logs;
+mod explanation;
 mod failures;
 mod initial_records;
 mod json;
@@ -15,12 +16,9 @@ mod loss;
 mod misdirection;
 mod notes;
 mod read_pause;
-mod reason;
 mod record_problem;
-mod repair;
 mod service;
 mod stranded;
-mod timeouts;
 
 use highwater_core::kafka::error::KafkaError;
 use highwater_core::kafka::event::Outcome;
@@ -32,27 +30,26 @@ use highwater_core::sim::{Recovery, Run};
 pub use crate::interval::Period;
 pub use copies::Copies;
 pub use data::{Data, Keepers};
-pub(crate) use delays::explain_outage;
 pub use details::Details;
+pub use explanation::Explanation;
 pub use json::AnswerJson;
-pub(crate) use loss::explain_each_loss;
+pub use loss::{Loss, LossCause, Lost, MissingBecause, Written};
 pub use misdirection::{LeaderMove, Misdirection};
 pub use read_pause::ReadPause;
 pub use service::{Availability, FrozenHw};
 pub(crate) use stranded::has_stranded_records;
 
-use service::{Delays, ServiceDelays};
+use service::ServiceDelays;
 
-use crate::cause::WaitReason;
 use crate::client_delay::{ClientDelay, ClientDelays};
+use crate::entry::{ClientWaits, EntryList};
 use crate::facts::{Facts, LONG_WAIT};
 use crate::finding::{Finding, LossFinding, Severity};
 use crate::logs::LogDifference;
 use crate::losses::Losses;
 use crate::outages::{Service, ServiceOutage, ServiceOutages};
-use crate::results::Harms;
-use crate::trial::grows;
-use crate::{Analysis, NOTICEABLE, SendFailure, Timeout, Waits, read_delay};
+use crate::results::{Harms, Interruption};
+use crate::{Analysis, NOTICEABLE, SendFailure, Waits, read_delay};
 
 /// The outcome of a run as the application experiences it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -117,12 +114,16 @@ pub struct Answer {
     pub hit_limit: bool,
     /// Whether a record in the log is unreadable when the run ends, and no timer will change that.
     pub records_stay_hidden: bool,
-    /// A short explanation of the worst problem with a record, the worst delays and the failed
-    /// sends. An uneventful run has a note instead.
-    pub reasons: Vec<Finding>,
-    /// The indexes of the `reasons` that explain the worst problem, the most important first.
-    pub main_reasons: Vec<usize>,
-    /// The detailed findings: each problem with its causes, then notes.
+    /// What happened, in order, for the data and both clients. See [`Answer::explain`].
+    pub entries: EntryList,
+    /// What the entries cannot tell: other harm to records, what is unfinished at the end, and the
+    /// failed sends. An uneventful run has a note instead.
+    pub closing: Vec<Finding>,
+    /// The outage or wait in the tile of each of [`Service::BOTH`].
+    shown_periods: [Option<Period>; 2],
+    /// The outages of a second or more, likewise.
+    long_outages: [Vec<Period>; 2],
+    /// The findings of the full verdict: each problem with its causes, then notes.
     pub full: Details,
 }
 
@@ -147,6 +148,17 @@ impl Part {
     /// The parts in display order.
     pub const ALL: [Part; 4] = [Part::Data, Part::Copies, Part::Writes, Part::Reads];
     pub const BY_SERIOUSNESS: [Part; 4] = [Part::Data, Part::Writes, Part::Reads, Part::Copies];
+
+    pub fn service(self) -> Option<Service> {
+        Service::BOTH.into_iter().find(|it| Part::from(*it) == self)
+    }
+
+    /// The claim of this tile to be the run's result. `None` if it shows no problem. Of equally severe
+    /// ones, the data comes first, and then a stop that `lasts`.
+    pub fn rank(self, severity: Severity, lasts: bool) -> Option<impl Ord + use<>> {
+        let order = Part::BY_SERIOUSNESS.iter().rev().position(|it| *it == self);
+        (severity >= Severity::Warning).then_some((severity, self == Part::Data, lasts, order))
+    }
 }
 
 impl From<Service> for Part {
@@ -160,12 +172,12 @@ impl From<Service> for Part {
 
 /// Computes [`Answer::rejection`]. `outage` is the longest outage of writes.
 fn last_min_isr_rejection(facts: Facts<'_>, outage: &ServiceOutage) -> Option<KafkaError> {
-    let is_below_min_isr = outage.causes.iter().any(|found| {
-        matches!(
-            found.cause,
-            WaitReason::SmallIsr { .. } | WaitReason::ImpossibleMinIsr { .. }
-        )
-    });
+    // An outage without a blocker is due to sequence numbers.
+    let is_below_min_isr = outage.blocker.is_some()
+        && outage
+            .periods
+            .last()
+            .is_some_and(|it| it.by.unmet_min_isr().is_some());
     if !outage.endless || !is_below_min_isr {
         return None;
     }
@@ -211,7 +223,7 @@ impl Answer {
     /// whoever wins it.
     pub fn has_endangered_records(&self) -> bool {
         self.has_stranded_records
-            || self.reasons.iter().any(|it| {
+            || self.closing.iter().any(|it| {
                 matches!(
                     it,
                     Finding::Loss(
@@ -247,29 +259,15 @@ impl Answer {
         if read_outages.pop_if(|it| it.period.end.is_none()).is_some() {
             read_outages.extend(outages.paused_reads.last().cloned());
         }
-        let reads = ServiceDelays::new(facts, Service::Reads, &read_outages, waits);
-        let since_send = reads.availability.with_longest_wait(longest_send_to_read);
-        let read_pause = read_pause::choose(facts, pauses, since_send);
-        // A pause without an end is explained by the outage of writes.
-        let longest_shown = read_pause
-            .map(|pause| pause.period)
-            .filter(|pause| pause.end.is_some() && grows(since_send.delay(), pause.length()))
-            .or(longest_send_to_read);
-        let delays = Delays {
-            writes: ServiceDelays::new(facts, Service::Writes, &outages.writes, waits),
-            reads: reads.explaining(facts, longest_shown),
-            waits,
-        };
-        let write_outage = delays.writes.longest_outage();
-        let reads = delays.reads.availability;
+        let read_delays = ServiceDelays::new(facts, Service::Reads, &read_outages, waits);
+        let write_delays = ServiceDelays::new(facts, Service::Writes, &outages.writes, waits);
+        let delays = [&write_delays, &read_delays];
+        let [writes, reads] = delays.map(|it| it.availability);
+
+        let since_send = reads.with_longest_wait(longest_send_to_read);
+        let write_outage = write_delays.longest_outage();
         let weakest = copies::weakest_ack(facts);
 
-        let reasons = reason::choose_reasons(facts, record_problems.first(), &delays, weakest);
-        // An endless outage is worse than a duplicate, and so is the problem to explain first.
-        let is_endless = delays.writes.availability.endless || reads.endless;
-        let worst_harm = record_problems
-            .first()
-            .filter(|it| !is_endless || it.data.severity() == Severity::Loss);
         let end = EventId(facts.run.events.len() as u32);
         let mut answer = Answer {
             harms: Harms::of(record_problems.iter().map(|it| &it.data)),
@@ -285,19 +283,19 @@ impl Answer {
             acks_exception: weakest
                 .filter(|(_, ack)| ack.acks != facts.settings().acks)
                 .map(|(_, ack)| (ack.first_record, ack.acks)),
-            writes: delays.writes.availability,
+            writes,
             reads,
             longest_send_to_read,
             dropped_wait: initial_records::longest_wait(facts)
                 .filter(|wait| wait.is_dropped)
                 .map(Period::from),
-            read_pause,
+            read_pause: read_pause::choose(facts, pauses, since_send),
             has_traffic: facts.run.scenario.has_traffic(),
             write_durations: client_delays.longest(Service::Writes),
             read_durations: client_delays.longest(Service::Reads),
             rejection: write_outage.and_then(|outage| last_min_isr_rejection(facts, outage)),
             writes_blocked_by: write_outage.and_then(|outage| outage.blocker.clone()),
-            commits_below_min_isr: delays.writes.availability.endless
+            commits_below_min_isr: writes.endless
                 && !facts.settings().rules.hw_gated_by_min_isr
                 && matches!(
                     facts.run.outlook().writes_blocked_by,
@@ -314,11 +312,25 @@ impl Answer {
             hit_limit: facts.run.cut_off,
             records_stay_hidden: reads.has_ongoing_wait()
                 && facts.run.outlook().records == Recovery::NeedsRepair,
-            main_reasons: reason::main_reasons(&reasons, worst_harm),
-            reasons,
-            full: Details::new(facts, &data, &record_problems, &delays),
+            entries: EntryList::default(),
+            closing: Vec::new(),
+            shown_periods: [None; 2],
+            long_outages: Service::BOTH
+                .map(|it| outages.long_outages(it).map(|it| it.period).collect()),
+            full: Details::new(facts, &data, &record_problems, delays),
             data,
         };
+        // The explanation depends on what the tiles say.
+        answer.shown_periods = delays.map(|it| answer.period_in_tile(it));
+        let clients = delays.map(|it| ClientWaits {
+            service: it.kind,
+            periods: &it.periods,
+            recoveries: outages.recoveries(it.kind),
+            shown: answer.shown_periods[it.kind as usize],
+        });
+        answer.entries = EntryList::new(facts, clients, &loss::explain_losses(facts, losses));
+        answer.closing = closing::find(facts, &answer, &record_problems, &outages.writes, weakest);
+
         let durations = details::other_durations(&answer);
         answer.full.details.extend(durations);
         answer
@@ -361,18 +373,18 @@ impl Answer {
         }
     }
 
-    /// The timeouts that [`Answer::reasons`] names, each setting once.
-    pub fn named_timeouts(&self) -> Vec<Timeout> {
-        let mut timeouts: Vec<Timeout> = Vec::new();
-        for timeout in self.reasons.iter().filter_map(Finding::timeout) {
-            if timeouts
-                .iter()
-                .all(|known| known.setting != timeout.setting)
-            {
-                timeouts.push(timeout);
+    /// The outage or wait that a client's tile is about.
+    fn period_in_tile(&self, client: &ServiceDelays<'_>) -> Option<Period> {
+        match self.interruption(client.kind) {
+            Interruption::None | Interruption::Stopped(_) => None,
+            Interruption::Ended(delay) => Some(delay.period),
+            Interruption::Ahead(delay) => Some(delay?.period),
+            Interruption::StoppedSince(at) | Interruption::NothingNewSince(at) => {
+                Some(Period::new(at, None))
             }
+            Interruption::Waiting => self.shown_availability(client.kind).longest_wait,
+            Interruption::FrozenHw(_) => Some(client.periods.last()?.period()),
         }
-        timeouts
     }
 
     /// How good or bad `part` turned out. The UI chooses the part's colour from this.

@@ -4,10 +4,10 @@ use highwater_core::kafka::event::EventKind;
 use highwater_core::kafka::ids::Millis;
 use highwater_core::sim::impact::{Blocker, Wait, Write};
 
-use crate::cause::{WaitCause, WaitReason, causes_of, conclude, is_major_part};
+use crate::cause::{WaitReason, is_major_part};
 use crate::facts::{Facts, SHORTEST_STALL};
-use crate::interval::{Interval, Period, merge_preferring_first, total_length, within};
-use crate::outages::{Service, ServiceOutage};
+use crate::interval::{Interval, Period, total_length};
+use crate::outages::ServiceOutage;
 use crate::trial::grows;
 use crate::waits::WaitPeriod;
 
@@ -15,7 +15,6 @@ use crate::waits::WaitPeriod;
 #[derive(Clone, Copy)]
 pub struct RecordWait<'a> {
     pub record: u64,
-    service: Service,
     /// The time from the send to the ack, or from the append until the consumer received the
     /// record.
     pub period: Period,
@@ -34,7 +33,6 @@ pub fn ack_waits<'a>(facts: Facts<'a>) -> Vec<RecordWait<'a>> {
         let wait = write.ack.as_ref()?;
         Some(RecordWait {
             record: write.records.start,
-            service: Service::Writes,
             period: wait.into(),
             wait,
         })
@@ -70,7 +68,6 @@ pub fn read_waits<'a>(facts: Facts<'a>) -> Vec<RecordWait<'a>> {
         };
         Some(RecordWait {
             record,
-            service: Service::Reads,
             period: Period::new(wait.start, end),
             wait,
         })
@@ -135,18 +132,10 @@ pub fn longest_wait_outside_outages<'a>(
 }
 
 impl RecordWait<'_> {
-    /// The causes of this wait, the most important first. `periods` are those of its service.
-    pub fn causes(&self, facts: Facts<'_>, periods: &[WaitPeriod]) -> Vec<WaitCause> {
-        // The periods follow the oldest record, which never queues behind another.
-        let queued = self.connection_queue_waits(facts).unwrap_or_default();
-        let periods = merge_preferring_first(queued, &within(periods, self.period));
-        causes_of(facts, self.service, periods, self.period, conclude)
-    }
-
     /// The times in which the request lay unread while a broker completed earlier ones, if they are
     /// a major part of this wait. An earlier request that stalled, or took a major part by itself,
     /// is left out, because whatever held it up is the better explanation.
-    fn connection_queue_waits(&self, facts: Facts<'_>) -> Option<Vec<WaitPeriod>> {
+    pub fn connection_queue_waits(&self, facts: Facts<'_>) -> Option<Vec<WaitPeriod>> {
         let total = self.period.duration()?;
         let own = facts.impact.record(self.record)?.send;
         let whole = self.period.with(());

@@ -1,4 +1,4 @@
-//! The statements in a run's summary (`Answer::reasons` and `Answer::full`). Each is rendered as
+//! The statements in a run's summary (`Answer::closing` and `Answer::full`). Each is rendered as
 //! a list of sentences.
 
 mod failure;
@@ -8,14 +8,12 @@ mod outage;
 mod outcome;
 mod record;
 
-use crate::cause::{WaitCause, WaitReason};
-use crate::interval::FOREVER;
-use crate::timeout::Timeout;
+use crate::answer::Part;
 
 pub use failure::{Expiry, FailureFinding, IsrShortfall, SendLimit};
-pub use loss::{CommitObstacle, LossFinding, Succession};
+pub use loss::LossFinding;
 pub use note::NoteFinding;
-pub use outage::{NamedFault, OutageFinding, Repair};
+pub use outage::OutageFinding;
 pub use outcome::OutcomeFinding;
 pub use record::RecordFinding;
 
@@ -51,30 +49,16 @@ pub enum Finding {
 }
 
 impl Finding {
-    pub fn wait_cause(&self) -> Option<&WaitCause> {
+    /// Whether this finding gives a reason for what the tile of `part` says.
+    pub(crate) fn explains(&self, part: Part) -> bool {
         match self {
-            Finding::Outage(
-                OutageFinding::Because(cause)
-                | OutageFinding::Delayed { cause, .. }
-                | OutageFinding::StillBlocked { cause, .. },
-            ) => Some(cause),
-            _ => None,
-        }
-    }
-
-    /// Whether this finding says that the run ends without a controller.
-    pub fn is_lack_of_controller(&self) -> bool {
-        let is_cause = self.wait_cause().is_some_and(|found| {
-            found.end() == FOREVER && matches!(found.cause, WaitReason::NoController { .. })
-        });
-        is_cause || matches!(self, Finding::Note(NoteFinding::ControllerDown { .. }))
-    }
-
-    /// The timeout that this finding names as the cause of a wait.
-    pub fn timeout(&self) -> Option<Timeout> {
-        match self {
-            Finding::Outage(OutageFinding::TimeoutInOutage { timeout, .. }) => Some(*timeout),
-            _ => self.wait_cause()?.timeout,
+            Finding::Outcome(_) | Finding::Loss(_) | Finding::Record(_) => part == Part::Data,
+            Finding::Failure(_) => part == Part::Writes,
+            Finding::Outage(OutageFinding::OutageAtRefresh { .. }) => part.service().is_some(),
+            Finding::Note(NoteFinding::AckedByLeader(_) | NoteFinding::AckedWithFewer { .. }) => {
+                part == Part::Copies
+            }
+            Finding::Outage(_) | Finding::Note(_) => false,
         }
     }
 }

@@ -4,21 +4,18 @@
 use highwater_core::kafka::ids::{BrokerId, EventId, Millis};
 use highwater_core::sim::{Impact, Run, Verdict};
 
-use crate::answer::{Copies, explain_each_loss, explain_outage};
+use crate::answer::Copies;
 use crate::facts::{Facts, LONG_WAIT};
-use crate::finding::Finding;
 use crate::index::{ClusterStatus, ReplicaRole};
 use crate::interval::{Interval, Period};
-use crate::losses::{LossCauses, Losses};
-use crate::outages::Service;
+use crate::losses::Losses;
+use crate::outages::{Service, ServiceOutage};
 use crate::send_failure::SendFailure;
 use crate::{Summary, read_delay};
 
 /// The outcome of a finished run as it unfolded.
 #[derive(Clone, Debug)]
 pub struct History {
-    /// The causes of the losses, in the order in which those were complete.
-    pub losses: Vec<LossCauses>,
     /// The duplicated records, by ascending number.
     pub duplicated: Vec<(EventId, u64)>,
     copies: Vec<(EventId, Copies)>,
@@ -46,8 +43,6 @@ pub enum ServiceState {
 #[derive(Clone, Debug)]
 struct ServiceHistory {
     outages: Vec<Period>,
-    /// The outages that lasted at least [`LONG_WAIT`] and ended, with their causes.
-    explained: Vec<(Period, Vec<Finding>)>,
     waits: Vec<Period>,
 }
 
@@ -79,13 +74,12 @@ impl History {
         let unread = unread.iter().map(|wait| wait.period);
 
         History {
-            losses: explain_each_loss(facts, &summary.losses),
             duplicated: duplicated.collect(),
             copies: Copies::at_each_ack(facts),
             failed: failed.collect(),
             stale_writes: stale_writes(facts, &summary.losses),
-            writes: ServiceHistory::new(facts, summary, Service::Writes, unacked),
-            reads: ServiceHistory::new(facts, summary, Service::Reads, unread),
+            writes: ServiceHistory::new(&summary.outages.writes, unacked),
+            reads: ServiceHistory::new(&summary.outages.reads, unread),
         }
     }
 
@@ -113,31 +107,6 @@ impl History {
         longest_open(&self.of(service).waits, now).filter(|time| *time >= LONG_WAIT)
     }
 
-    /// Whether a record is in a long wait for its ack or to become readable.
-    pub fn has_waiting_record(&self, now: Millis) -> bool {
-        let mut waits = self.writes.waits.iter().chain(&self.reads.waits);
-        waits.any(|wait| wait.contains(now))
-    }
-
-    /// The latest outage that has ended by `now`.
-    pub fn last_outage(&self, service: Service, now: Millis) -> Option<Period> {
-        let mut outages = self.of(service).outages.iter().copied();
-        outages.rfind(|outage| outage.end_or_forever() <= now)
-    }
-
-    /// The causes of the latest long outage that has ended by `now`. Of two that overlap, that of
-    /// writes is told.
-    pub fn causes_of_last_outage(&self, now: Millis) -> &[Finding] {
-        let last = |service| {
-            let mut outages = self.of(service).explained.iter();
-            outages.rfind(|(period, _)| period.end_or_forever() <= now)
-        };
-        let writes = last(Service::Writes);
-        let reads = last(Service::Reads)
-            .filter(|(reads, _)| writes.is_none_or(|(writes, _)| writes.end < Some(reads.start)));
-        reads.or(writes).map_or(&[], |(_, causes)| causes)
-    }
-
     /// The copies at the weakest ack that the producer received before `event`.
     pub fn fewest_copies_before(&self, event: EventId) -> Option<Copies> {
         let past = self.copies.iter().filter(|(received, _)| *received < event);
@@ -161,31 +130,10 @@ impl History {
 }
 
 impl ServiceHistory {
-    fn new(
-        facts: Facts<'_>,
-        summary: &Summary,
-        service: Service,
-        waits: impl IntoIterator<Item = Period>,
-    ) -> ServiceHistory {
-        let outages = match service {
-            Service::Writes => &summary.outages.writes,
-            Service::Reads => &summary.outages.reads,
-        };
-        let is_long = |wait: &Period| wait.length() >= LONG_WAIT;
-        let ended = outages
-            .iter()
-            .filter(|it| it.period.end.is_some() && is_long(&it.period));
+    fn new(outages: &[ServiceOutage], waits: impl Iterator<Item = Period>) -> ServiceHistory {
         ServiceHistory {
-            explained: ended
-                .map(|it| {
-                    (
-                        it.period,
-                        explain_outage(facts, &summary.waits, service, it),
-                    )
-                })
-                .collect(),
             outages: outages.iter().map(|outage| outage.period).collect(),
-            waits: waits.into_iter().filter(is_long).collect(),
+            waits: waits.filter(|wait| wait.length() >= LONG_WAIT).collect(),
         }
     }
 }

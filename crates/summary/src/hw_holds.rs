@@ -46,7 +46,6 @@ impl WaitReason {
         matches!(
             self,
             WaitReason::Followers { .. }
-                | WaitReason::TooFarBehind(_)
                 | WaitReason::JoiningFollowers(_)
                 | WaitReason::RemovalNeededController(_)
                 | WaitReason::SlowAck(_)
@@ -55,14 +54,12 @@ impl WaitReason {
 
     /// Whether a record waits because its leader is gone.
     fn is_leader_failure(&self) -> bool {
-        self.lacks_candidate()
+        self.lacks_leader()
             || matches!(
                 self,
                 WaitReason::LeaderAway { .. }
                     | WaitReason::LeaderCutOff(_)
                     | WaitReason::ClientsCutOff(_)
-                    | WaitReason::NoController { .. }
-                    | WaitReason::ControllerElection
                     | WaitReason::LateMetadata(_)
             )
     }

@@ -119,6 +119,21 @@ impl RunIndex {
         self.status_after_events(u32::MAX)
     }
 
+    /// The first event from `first` on after which `condition` holds.
+    pub(crate) fn next_event(
+        &self,
+        first: EventId,
+        condition: &dyn Fn(&ClusterStatus) -> bool,
+    ) -> Option<EventId> {
+        if condition(self.status_after_events(first.0 + 1)) {
+            return Some(first);
+        }
+        let mut later = self.changes.iter().filter(|it| it.event_count > first.0);
+        Some(EventId(
+            later.find(|it| condition(&it.status))?.event_count - 1,
+        ))
+    }
+
     /// When the consumer first received records at or after `at`.
     pub(crate) fn next_read(&self, at: Millis) -> Option<Millis> {
         let next = self.read_times.partition_point(|read| *read < at);

@@ -16,11 +16,6 @@ pub struct Period {
 }
 
 impl Period {
-    pub(crate) const WHOLE_RUN: Period = Period {
-        start: Millis(0),
-        end: None,
-    };
-
     pub(crate) fn new(start: Millis, end: impl Into<Option<Millis>>) -> Period {
         let end = end.into();
         Period { start, end }
@@ -61,6 +56,12 @@ impl Period {
             touches
         });
         periods
+    }
+
+    /// The shortest period that contains both.
+    pub(crate) fn hull(self, other: Period) -> Period {
+        let end = self.end.zip(other.end).map(|(a, b)| a.max(b));
+        Period::new(self.start.min(other.start), end)
     }
 
     pub(crate) fn overlap(self, other: Period) -> Millis {

@@ -8,12 +8,13 @@
 //! |---|---|
 //! | Who was elected, and how? | [`Election`], in a [`PartitionChange`] |
 //! | What is wrong with a broker? | [`BrokerFault`] |
-//! | When was each record lost, and why? | [`Losses`], [`losses::LossCauses`] |
+//! | When was each record lost, and why? | [`Losses`], [`answer::Loss`] |
 //! | What held writes or reads up at one moment? | [`Waits`], with a [`WaitReason`] for each period |
-//! | Why did a whole wait take so long? | [`WaitCause`] |
+//! | What happened, in order, and what did it mean? | [`entry::EntryList`], with a [`Phase`] for each part of a wait |
+//! | What will end an outage? | [`forecast::Forecast`] |
 //! | Do two replicas have the same records? | [`logs`] |
 //! | Which duration does a client show under traffic? | [`ClientDelay`] |
-//! | Which sentences explain the tiles? | [`Finding`] |
+//! | What explains a tile? | [`answer::Explanation`], [`Finding`] |
 //! | Which problem remains, and what prevents it? | [`prevention`] |
 //! | What do the tiles say, and is run B better or worse? | [`results::Results`], [`results::Effect`] |
 //! | Why did a toggle change the result? | [`flip::Flip`] |
@@ -25,10 +26,12 @@ mod cause;
 mod client_delay;
 mod consumer_reset;
 mod delay;
+pub mod entry;
 mod exit;
 mod facts;
 mod finding;
 pub mod flip;
+pub mod forecast;
 mod history;
 mod hw_holds;
 mod in_sync;
@@ -56,16 +59,15 @@ use highwater_core::kafka::map::Map;
 use highwater_core::sim::{self, Impact, Run, Verdict};
 
 pub use answer::{Answer, AnswerJson, Part};
-pub use cause::{Candidacy, Exclusion, ExclusionReason, FollowerFault, WaitCause, WaitReason};
+pub use cause::{Candidacy, Exclusion, ExclusionReason, FollowerFault, Phase, WaitReason};
 pub use client_delay::{ClientDelay, ClientDelays, DelayKind};
 pub use consumer_reset::ConsumerReset;
 pub use exit::{BrokerExit, ExitReason};
 use facts::Facts;
 pub use facts::{LONG_WAIT, NOTICEABLE};
 pub use finding::{
-    CommitObstacle, Expiry, FailureFinding, Finding, IsrShortfall, LossFinding, NamedFault,
-    NoteFinding, OutageFinding, OutcomeFinding, RecordFinding, Records, Repair, SendLimit,
-    Severity, Succession,
+    Expiry, FailureFinding, Finding, IsrShortfall, LossFinding, NoteFinding, OutageFinding,
+    OutcomeFinding, RecordFinding, Records, SendLimit, Severity,
 };
 pub use history::{History, ServiceState};
 pub use hw_holds::HwHold;

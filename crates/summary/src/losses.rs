@@ -10,7 +10,6 @@ use highwater_core::sim::{Impact, RecordVerdict, Run};
 
 use crate::cause::HangingTransaction;
 use crate::facts::{Facts, LONG_WAIT, is_missing};
-use crate::finding::LossFinding;
 
 /// Everything that a run lost, each with the event at which its loss became certain.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -55,16 +54,6 @@ impl Losses {
         let found = self.records.binary_search_by_key(&record, |loss| loss.1);
         found.ok().map(|index| self.records[index].0)
     }
-}
-
-/// Why records were lost, in one event or one after another.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct LossCauses {
-    /// The events that lost the first and the last of the records.
-    pub began: EventId,
-    pub ended: EventId,
-    /// The answer's own findings for these records.
-    pub findings: Vec<LossFinding>,
 }
 
 /// Lost log entries that have no name like m1, because the script did not send them as records.

@@ -16,15 +16,12 @@ use highwater_core::sim::Recovery;
 use highwater_core::sim::impact::Blocker;
 
 pub use slow_acks::SlowAck;
+pub(crate) use slow_acks::as_slow_ack;
 pub(crate) use stale_leader::{
     last_leader_before_outage, next_record_bypasses_leader, rejects_as_stale_leader,
-    stuck_at_former_leader,
 };
 
-use crate::cause::{
-    WaitCause, WaitReason, causes_during, causes_of, conclude, read_outage_reason, refine,
-    send_reason,
-};
+use crate::cause::{Phase, WaitReason, read_outage_reason, refine, send_reason};
 use crate::facts::{Facts, LONG_WAIT, NOTICEABLE};
 use crate::interval::{Gap, Period, merge_preferring_first, within};
 use crate::waits::{WaitPeriod, Waits};
@@ -62,10 +59,9 @@ pub struct ServiceOutage {
     /// The condition that blocked the client longest without a break. `None` for a hanging
     /// transaction or a sequence gap.
     pub blocker: Option<Blocker>,
-    /// The outage's causes, the most important first. An outage that outlasts the run has only the
-    /// causes that apply at the end of the run.
-    pub causes: Vec<WaitCause>,
-    /// The periods that `causes` merges and ranks.
+    /// The phases that are worth telling, in order.
+    pub phases: Vec<Phase>,
+    /// The reason at each moment.
     pub periods: Vec<WaitPeriod>,
 }
 
@@ -102,9 +98,7 @@ impl ServiceOutages {
                 continue;
             };
             outage.periods = within(waits.periods(Service::Reads), pause);
-            if outage.period.end.is_some() {
-                outage.causes = causes_during(facts, &outage.periods, pause);
-            }
+            outage.phases = Phase::all(facts, &outage.periods);
             outage.period = pause;
         }
 
@@ -126,17 +120,32 @@ impl ServiceOutages {
         service == Service::Reads || !self.writes.iter().any(follows)
     }
 
+    /// The ends of the outages after which `service` works again.
+    pub(crate) fn recoveries(&self, service: Service) -> Vec<Millis> {
+        let resumed = self
+            .as_told(service)
+            .iter()
+            .filter(|it| self.resumes(service, it));
+        resumed.filter_map(|it| it.period.end).collect()
+    }
+
     /// The outages of writes, or the [`ServiceOutages::paused_reads`], of at least [`LONG_WAIT`].
     pub fn long_outages(&self, service: Service) -> impl Iterator<Item = &ServiceOutage> {
-        let outages = match service {
+        let outages = self.as_told(service).iter();
+        outages.filter(|outage| outage.length() >= LONG_WAIT)
+    }
+
+    fn as_told(&self, service: Service) -> &[ServiceOutage] {
+        match service {
             Service::Writes => &self.writes,
             Service::Reads => &self.paused_reads,
-        };
-        outages.iter().filter(|outage| outage.length() >= LONG_WAIT)
+        }
     }
 }
 
 impl Service {
+    pub const BOTH: [Service; 2] = [Service::Writes, Service::Reads];
+
     pub(crate) fn client(self) -> Node {
         match self {
             Service::Writes => Node::Producer,
@@ -168,43 +177,28 @@ impl ServiceOutage {
             Service::Writes => refine(facts, intervals.to_vec(), send_reason),
             Service::Reads => refine(facts, intervals.to_vec(), read_outage_reason),
         };
-        let conclude = match service {
-            Service::Writes => slow_acks::conclude,
-            Service::Reads => conclude,
-        };
-        let mut causes = causes_of(facts, service, periods.clone(), period, conclude);
-        for cause in &mut causes {
-            // The client times out again and again, so its timeout decides nothing.
-            if endless && cause.client_timeout().is_some() {
-                cause.timeout = None;
-            }
-        }
-
         let longest = intervals.iter().max_by_key(|part| part.length());
         ServiceOutage {
             endless,
             is_idle: false,
             blocker: longest.map(|part| part.by.clone()),
             period,
-            causes,
+            phases: Phase::all(facts, &periods),
             periods,
         }
     }
 
     /// An outage without an end that the state of the log causes, although the partition is
     /// available.
-    fn endless_from(start: Millis, reason: WaitReason) -> ServiceOutage {
+    fn endless_from(facts: Facts<'_>, start: Millis, reason: WaitReason) -> ServiceOutage {
         let period = Period::new(start, None);
-        let periods = vec![period.with(reason.clone())];
+        let periods = vec![period.with(reason)];
         ServiceOutage {
             period,
             endless: true,
             is_idle: false,
             blocker: None,
-            causes: vec![WaitCause {
-                periods: periods.clone(),
-                ..reason.into()
-            }],
+            phases: Phase::all(facts, &periods),
             periods,
         }
     }

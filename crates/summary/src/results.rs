@@ -175,6 +175,14 @@ impl Results {
         self.severities[part as usize]
     }
 
+    /// See [`Part::rank`].
+    pub fn rank(&self, part: Part) -> Option<impl Ord + use<>> {
+        let lasts = part
+            .service()
+            .is_some_and(|it| !self.interruption(it).is_over());
+        part.rank(self.severity(part), lasts)
+    }
+
     pub fn interruption(&self, service: Service) -> Interruption {
         match service {
             Service::Writes => self.writes,

@@ -73,6 +73,10 @@ pub struct Scene {
     pub pause: Millis,
     /// Whether and how the scene contributed to the run's loss or delay.
     pub role: Role,
+    /// Whether the scene has an entry of the result's list, whatever else its `role` says.
+    pub is_cause: bool,
+    /// Whether one of those entries is a fault.
+    pub is_fault: bool,
     /// The action and the zone's name, if a step of a [`ZoneChange`] opened the scene.
     pub zone: Option<(ZoneChange, String)>,
     /// The rule by which the run was divided.

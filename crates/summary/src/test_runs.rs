@@ -17,17 +17,3 @@ pub fn variant(value: &impl std::fmt::Debug) -> String {
     let text = format!("{value:?}");
     text.chars().take_while(char::is_ascii_alphabetic).collect()
 }
-
-/// Checks rows of settings, steps and the causes of the first outage of writes, the longest first.
-#[track_caller]
-pub fn assert_causes(rows: &[(&str, &str, &str)]) {
-    let describe = |found: &crate::WaitCause| match found.timeout {
-        Some(timeout) => format!("{} ({})", variant(&found.cause), timeout.setting),
-        None => variant(&found.cause),
-    };
-    for (settings, steps, expected) in rows {
-        let outages = under_traffic(settings, steps).outages.writes;
-        let causes: Vec<String> = outages[0].causes.iter().map(describe).collect();
-        assert_eq!(causes.join(", "), *expected, "{settings} / {steps}");
-    }
-}

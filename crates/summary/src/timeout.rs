@@ -58,10 +58,6 @@ impl Timeout {
         interval.length().0 / 2 <= self.value.0
     }
 
-    pub(crate) fn is_session(self) -> bool {
-        self.setting.ends_with(".session.timeout.ms")
-    }
-
     pub fn session_timeout(settings: &Settings) -> Timeout {
         let (setting, checked_every) = match settings.rules.controller {
             ControllerKind::ZooKeeper => ("zookeeper.session.timeout.ms", None),

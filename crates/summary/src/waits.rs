@@ -1,7 +1,6 @@
 //! Says what held writes and reads up at each moment of a run.
 //!
-//! The live screen shows the period at its playhead, and the answer merges and ranks the periods of
-//! a whole wait. A period's reason uses only what had happened by then.
+//! A period's reason uses only what had happened by then, so live play can show it.
 
 #[cfg(test)]
 mod tests;
@@ -22,9 +21,6 @@ use crate::outages::{Service, ServiceOutage, ServiceOutages};
 use crate::read_delay::abandoned_at;
 
 /// A half-open period in which one [`WaitReason`] held a client up.
-///
-/// The reason never tells how the period ends: `removed` and `timed_out` are false, and a leader
-/// whose session is running out is [`WaitReason::LeaderAway`] or [`WaitReason::LeaderCutOff`].
 pub type WaitPeriod = Interval<WaitReason>;
 
 /// The periods of every outage, and of every record's wait of at least 200 ms.

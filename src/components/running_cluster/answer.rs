@@ -6,9 +6,10 @@ use highwater_lab::short_answer::ShortAnswer;
 use leptos::html::Div;
 use leptos::prelude::*;
 
-use crate::browser::fit::{fold_last, shrink_to_fit, unfold_all};
+use crate::browser::fit::{shrink_to_fit, unfold_all};
 use crate::components::hint::HintLine;
 use crate::components::remark::NoEffectRemark;
+use crate::components::verdict::cause::{fold_cause, use_forecast};
 use crate::components::verdict::full::FullVerdict;
 use crate::components::verdict::short::{ShortVerdict, use_short_answer};
 use crate::i18n::{use_run_text, use_text};
@@ -24,16 +25,17 @@ pub fn RunningAnswer(
     let text = use_text();
     let run_text = use_run_text();
     let answer = use_short_answer(move |session| ShortAnswer::for_lab(&run_text.get(), session));
+    let forecast = use_forecast(move || answer.read().open_wait);
 
     // The clients' line repeats Charts and is not shown, so its changes need no new fitting.
     let words = Memo::new(move |_| answer.with(|it| (it.results.clone(), it.reason.clone())));
     let node = NodeRef::<Div>::new();
     let restore = move || {
-        let _ = (words.get(), hint.get());
+        let _ = (words.get(), forecast.get(), hint.get());
         unfold_all(node);
         !is_open.get()
     };
-    shrink_to_fit(node, restore, |answer, _| fold_last(answer, ".sentence"));
+    shrink_to_fit(node, restore, |answer, _| fold_cause(answer));
 
     let label = move || match (is_open.get(), lab.is_live.get()) {
         (true, _) => say!(text, VerdictCollapse),
@@ -43,7 +45,7 @@ pub fn RunningAnswer(
 
     view! {
         <div class="running-answer" class:running-open=is_open node_ref=node>
-            <ShortVerdict answer>
+            <ShortVerdict answer forecast>
                 <button
                     type="button"
                     class="link"

@@ -5,12 +5,15 @@ use highwater_i18n::warnings::WarningSeverity;
 use highwater_lab::session::Session;
 use highwater_lab::session::playback::Progress;
 use highwater_lab::short_answer::ShortAnswer;
+use leptos::html::Div;
 use leptos::prelude::*;
 
+use crate::browser::fit::{shrink_to_fit, unfold_all};
 use crate::browser::focus;
 use crate::components::dialog::Dialog;
 use crate::components::remark::NoEffectRemark;
 use crate::components::run_warnings::RunWarnings;
+use crate::components::verdict::cause::{fold_cause, use_forecast};
 use crate::components::verdict::full::FullVerdict;
 use crate::components::verdict::short::{ShortVerdict, use_short_answer};
 use crate::i18n::use_text;
@@ -26,6 +29,7 @@ pub fn Answer(#[prop(optional)] children: Option<Children>) -> impl IntoView {
     let lab = use_lab();
     let text = use_text();
     let answer = use_short_answer(move |session| ShortAnswer::for_lab(text, session));
+    let forecast = use_forecast(move || answer.read().open_wait);
     let is_forecast = lab.select(|it| !it.is_live() && it.progress() != Progress::Finished);
     let is_open = RwSignal::new(false);
     let close = Callback::new(move |()| {
@@ -33,12 +37,22 @@ pub fn Answer(#[prop(optional)] children: Option<Children>) -> impl IntoView {
         focus::after_render(OPEN_BUTTON_ID);
     });
 
+    let node = NodeRef::<Div>::new();
+    let reason = Memo::new(move |_| answer.read().reason.clone());
+    let restore = move || {
+        reason.track();
+        forecast.track();
+        unfold_all(node);
+        true
+    };
+    shrink_to_fit(node, restore, |answer, _| fold_cause(answer));
+
     view! {
-        <div class="lab-answer">
+        <div class="lab-answer" node_ref=node>
             <Show when=move || is_forecast.get()>
                 <small class="verdict-label">{say!(text, EndResultAhead)}</small>
             </Show>
-            <ShortVerdict answer>
+            <ShortVerdict answer forecast>
                 <button
                     type="button"
                     class="link"

@@ -7,6 +7,7 @@ use highwater_lab::session::Session;
 use highwater_lab::short_answer::ShortAnswer;
 use leptos::prelude::*;
 
+use super::cause::CauseView;
 use super::tiles::severity_class;
 use crate::components::remark::UndoFlip;
 use crate::components::run_key::RunName;
@@ -24,9 +25,13 @@ pub fn use_short_answer(
     })
 }
 
-/// The result, the clients and the reason, followed by `children`.
+/// The result, the clients, the reason and its `forecast`, followed by `children`.
 #[component]
-pub fn ShortVerdict(answer: Memo<ShortAnswer>, children: Children) -> impl IntoView {
+pub fn ShortVerdict(
+    answer: Memo<ShortAnswer>,
+    forecast: Memo<Option<String>>,
+    children: Children,
+) -> impl IntoView {
     let lab = use_lab();
     let text = use_text();
 
@@ -46,15 +51,7 @@ pub fn ShortVerdict(answer: Memo<ShortAnswer>, children: Children) -> impl IntoV
     };
     let clients = Memo::new(move |_| with_non_breaking_durations(&answer.read().clients));
 
-    // Each sentence has its own element, so that a figure can fold it.
-    let sentences = Memo::new(move |_| answer.read().reason.clone());
-    let reason = move || {
-        let sentence = |words: String| {
-            view! { <span class="sentence">{with_non_breaking_durations(&words)}</span> }
-        };
-        let parts = text.sentence_parts(sentences.get());
-        parts.into_iter().map(sentence).collect_view()
-    };
+    let cause = Memo::new(move |_| answer.read().reason.clone());
     let has_reply = Memo::new(move |_| answer.read().has_reply);
     let is_counting = move || lab.is_live.get() && answer.read().is_counting;
     // `Announcements` speaks for a result that counts up.
@@ -71,16 +68,18 @@ pub fn ShortVerdict(answer: Memo<ShortAnswer>, children: Children) -> impl IntoV
                 {lines}
                 <p class="verdict-clients" hidden=move || clients.read().is_empty()>{clients}</p>
             </div>
-            <p class="verdict-reason">
-                <span
+            <div class="verdict-reason">
+                <div
+                    class="cause"
                     role="status"
                     aria-label=say!(text, LiveCauseLabel)
+                    aria-atomic="false"
                     aria-live=move || if is_counting() { "off" } else { "polite" }
                 >
-                    {reason}
-                </span>
-                " "<UndoFlip has_reply />{children()}
-            </p>
+                    <CauseView cause forecast />
+                </div>
+                <span><UndoFlip has_reply />{children()}</span>
+            </div>
         </div>
     }
 }

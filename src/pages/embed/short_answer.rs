@@ -5,6 +5,7 @@ use highwater_lab::short_answer::ShortAnswer;
 use leptos::prelude::*;
 
 use crate::components::verdict::Disclosure;
+use crate::components::verdict::cause::use_forecast;
 use crate::components::verdict::full::FullVerdict;
 use crate::components::verdict::short::{ShortVerdict, use_short_answer};
 use crate::i18n::use_run_text;
@@ -19,11 +20,12 @@ pub fn FigureAnswer() -> impl IntoView {
     let is_waiting = use_lab().select(|it| !it.is_live() && it.progress() == Progress::Playing);
     let is_open = RwSignal::new(false);
     let answer = use_short_answer(move |session| ShortAnswer::for_figure(&text.get(), session));
+    let forecast = use_forecast(move || answer.read().open_wait);
 
     view! {
         <Show when=move || is_revealed.get()>
             <div class="verdict" class:verdict-waiting=is_waiting>
-                <ShortVerdict answer><Disclosure is_open attr:hidden=has_errors /></ShortVerdict>
+                <ShortVerdict answer forecast><Disclosure is_open attr:hidden=has_errors /></ShortVerdict>
                 <Show when=move || is_open.get()><FullVerdict /></Show>
             </div>
         </Show>

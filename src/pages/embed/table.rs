@@ -142,7 +142,7 @@ fn OpenRunCause(widget: Widget) -> impl IntoView {
             return None;
         }
 
-        let cause = answer::explain_cause(text, run.answer());
+        let cause = answer::short_cause(text, run.answer());
         Some(view! { <p>{with_non_breaking_durations(&cause)}</p> })
     }
 }

@@ -113,16 +113,16 @@ fn ReleaseComparisonRow(current: Release) -> impl IntoView {
     }
 }
 
-/// For each configurable timeout that caused a wait in run A, offers to start run B with half or
+/// For each configurable timeout that the list of run A names, offers to start run B with half or
 /// double the value.
 #[component]
 fn TimeoutComparisonRows() -> impl IntoView {
     let page = use_page();
     let text = use_text();
     let run = page.lab.run.get_untracked();
-    let timeouts = run
-        .answer()
-        .named_timeouts()
+    let list = run.answer().explain(run.answer().main_part()).list;
+    let timeouts = list
+        .timeouts()
         .into_iter()
         .filter(|timeout| !timeout.is_fixed);
 

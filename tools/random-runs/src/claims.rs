@@ -14,7 +14,7 @@ use highwater_core::scenario::{Action, Produce, Scenario, Step, When, names};
 use highwater_core::sim::impact::Blocker;
 use highwater_core::sim::{Instant, RecordVerdict, Verdict};
 use highwater_summary::answer::{Availability, Period};
-use highwater_summary::{ClusterStatus, LONG_WAIT, NOTICEABLE, Timeout};
+use highwater_summary::{Answer, ClusterStatus, LONG_WAIT, NOTICEABLE, Service, Timeout};
 
 use crate::incidents::SEND_INTERVAL;
 use crate::{Case, SummarizedRun};
@@ -414,8 +414,8 @@ pub fn check_idle_outages(case: &Case) -> Result<u64, String> {
     }
 }
 
-/// Checks that each configurable timeout that the summary blames for a delay really affects it. A
-/// rerun with a value about 8 times smaller or larger must change the longest outage or wait. The
+/// Checks that each configurable timeout that is said to end a phase really affects it. A
+/// rerun with a value about 8 times smaller or larger must change the phases. The
 /// larger value also outlasts that delay, because the timeout may have ended only its first part.
 ///
 /// # Errors
@@ -427,9 +427,13 @@ pub fn check_settings_named_as_cause(case: &Case) -> Result<u64, String> {
         return Ok(0);
     };
     let times = |found: &SummarizedRun| {
-        let answer = &found.summary.answer;
-        let parts = [answer.writes, answer.reads].map(|it| (it.longest_outage, it.longest_wait));
-        (parts, answer.read_pause)
+        let entries = &found.summary.answer.entries;
+        Service::BOTH.map(|it| {
+            entries
+                .phases(it)
+                .map(|phase| phase.period)
+                .collect::<Vec<_>>()
+        })
     };
     let answer = &before.summary.answer;
     // Skip runs that end during an outage or a wait, because its length is unknown and so cannot be
@@ -440,7 +444,7 @@ pub fn check_settings_named_as_cause(case: &Case) -> Result<u64, String> {
     }
 
     let mut compared = 0;
-    for timeout in answer.reasons.iter().filter_map(|reason| reason.timeout()) {
+    for timeout in deciding_timeouts(answer) {
         let Timeout { setting, value, .. } = timeout;
         let with = |value: u64| {
             let mut changed = Scenario::clone(case);
@@ -474,6 +478,17 @@ pub fn check_settings_named_as_cause(case: &Case) -> Result<u64, String> {
         }
     }
     Ok(compared)
+}
+
+/// The timeouts that ended a phase in the list of the run's result.
+pub fn deciding_timeouts(answer: &Answer) -> Vec<Timeout> {
+    let list = answer.explain(answer.main_part()).list;
+    let phases = Service::BOTH
+        .into_iter()
+        .flat_map(|service| list.phases(service));
+    let mut timeouts: Vec<Timeout> = phases.filter_map(|phase| phase.timeout).collect();
+    timeouts.dedup();
+    timeouts
 }
 
 /// A step that sends one record, with the script's `acks` unless another is given.

@@ -5,13 +5,13 @@
 //! mistake of those.
 
 mod elections;
+mod entries;
 mod failures;
 mod faults;
 pub mod flips;
 mod history;
 mod links;
 mod losses;
-mod onsets;
 mod pauses;
 mod sends;
 mod start_section;
@@ -19,9 +19,8 @@ mod statements;
 mod waits;
 mod window;
 
-use highwater_core::kafka::ids::Millis;
-use highwater_summary::answer::{Period, ReadPause};
-use highwater_summary::{Analysis, Finding, OutageFinding, Part, Summary};
+use highwater_summary::Analysis;
+use highwater_summary::answer::ReadPause;
 
 use crate::Case;
 pub(crate) use failures::send_error;
@@ -34,8 +33,8 @@ use statements::is_supported;
 ///
 /// # Errors
 ///
-/// Fails with the first statement that the events do not support, if a loss has no cause, or if
-/// the fault that began an outage is not named.
+/// Fails with the first statement that the events do not support, or if a loss or an outage has
+/// no entry.
 pub fn check_findings(case: &Case) -> Result<u64, String> {
     let run = case.run();
     let summary = Analysis::of(&run).summary;
@@ -50,10 +49,10 @@ pub fn check_findings(case: &Case) -> Result<u64, String> {
         ));
     }
 
-    losses::check_explained(answer)?;
+    losses::check_explained(&history, answer)?;
     failures::check_told(&history, answer)?;
 
-    let mut checked = u64::from(counted.is_some()) + onsets::check_named(case, &history, answer)?;
+    let mut checked = u64::from(counted.is_some()) + entries::check(&history, &summary)?;
     checked += start_section::check_waits_reported(&run, answer)?;
     checked += start_section::check_difference_reported(&run, answer)?;
     if let Some(pause) = answer.read_pause {
@@ -73,98 +72,24 @@ pub fn check_findings(case: &Case) -> Result<u64, String> {
         }
     }
 
-    let delays = delays_of_short_answer(&summary);
-    for finding in &answer.reasons {
-        checked += check_finding(&history, finding, &delays)?;
-    }
-
-    // In the full verdict, causes follow the outage, wait or failure that they explain.
-    let mut delays = Vec::new();
-    for finding in answer.full.title.iter().chain(&answer.full.details) {
-        if finding.wait_cause().is_none() && *finding != Finding::Outage(OutageFinding::Unbatched) {
-            delays = delays_stated_by(finding, &summary, run.end);
+    let full = answer.full.title.iter().chain(&answer.full.details);
+    for finding in answer.closing.iter().chain(full) {
+        match is_supported(&history, finding) {
+            Some(true) => checked += 1,
+            Some(false) => return Err(format!("no events support {finding:?}")),
+            None => {}
         }
-        checked += check_finding(&history, finding, &delays)?;
     }
     Ok(checked)
 }
 
-/// The periods that a cause in the short answer can refer to.
-fn delays_of_short_answer(summary: &Summary) -> Vec<Period> {
-    let answer = &summary.answer;
-    [
-        answer.writes.longest_wait,
-        answer
-            .read_pause
-            .map(|pause| pause.period)
-            .filter(|pause| pause.end.is_some()),
-        answer.reads_since_send().longest_wait,
-        answer.reads.longest_outage,
-    ]
-    .into_iter()
-    .flatten()
-    .chain(summary.outages.reads.iter().map(|outage| outage.period))
-    .chain(summary.outages.writes.iter().map(|outage| outage.period))
-    .collect()
-}
-
-/// The periods that the causes after `statement` can refer to.
-fn delays_stated_by(statement: &Finding, summary: &Summary, run_end: Millis) -> Vec<Period> {
-    match *statement {
-        Finding::Outage(OutageFinding::Waited {
-            part: Part::Reads,
-            period,
-            ..
-        }) => {
-            // A record that waits for an outage to end inherits that outage's cause.
-            let starts_by_end_of = |a: Period, b: Period| b.end.is_none_or(|end| a.start <= end);
-            summary
-                .outages
-                .reads
-                .iter()
-                .map(|outage| outage.period)
-                .filter(|&outage| {
-                    starts_by_end_of(outage, period) && starts_by_end_of(period, outage)
-                })
-                .chain([period])
-                .collect()
-        }
-        Finding::Outage(
-            OutageFinding::Outage { period, .. }
-            | OutageFinding::Waited { period, .. }
-            | OutageFinding::InitialHidden { period, .. },
-        ) => vec![period],
-        Finding::Outage(OutageFinding::TimeoutInOutage { .. }) => {
-            let services = [summary.answer.writes, summary.answer.reads];
-            services.iter().filter_map(|it| it.longest_outage).collect()
-        }
-        // A failed send is stated without its time.
-        _ => vec![Period {
-            start: Millis(0),
-            end: Some(run_end),
-        }],
-    }
-}
-
-/// Returns the number of statements checked, which is 0 if the finding needs no check.
-fn check_finding(
-    history: &History<'_>,
-    finding: &Finding,
-    delays: &[Period],
-) -> Result<u64, String> {
-    match is_supported(history, finding, delays) {
-        Some(true) => Ok(1),
-        Some(false) => Err(format!("no events support {finding:?}")),
-        None => Ok(0),
-    }
-}
-
 #[cfg(test)]
 mod tests {
-    use highwater_core::kafka::ids::BrokerId;
+    use highwater_core::kafka::ids::{BrokerId, Millis};
     use highwater_core::scenario::parse;
     use highwater_core::sim;
-    use highwater_summary::{Answer, NoteFinding, WaitReason};
+    use highwater_summary::answer::Period;
+    use highwater_summary::{Finding, NoteFinding, Phase, WaitReason};
 
     use super::*;
 
@@ -193,13 +118,19 @@ mod tests {
             ),
         ] {
             let run = run(&format!("at 1s {fault} / at 3s {repair} / at 9s check"));
-            let finding = Finding::Outage(OutageFinding::Because(cause.into()));
             let results = [2_000, 6_000].map(|ms| {
                 let period = Period {
                     start: Millis(ms),
                     end: Some(Millis(ms + 500)),
                 };
-                is_supported(&History::new(&run), &finding, &[period])
+                let phase = Phase {
+                    reason: cause.clone(),
+                    period,
+                    timeout: None,
+                    in_sync: 0,
+                    is_min_isr_capped: false,
+                };
+                waits::is_supported(&History::new(&run), &phase)
             });
             assert_eq!(results, [Some(true), Some(false)], "{fault}");
         }
@@ -214,26 +145,32 @@ mod tests {
                 copies: 2,
                 min,
             });
-            assert_eq!(
-                is_supported(&History::new(&run), &finding, &[]),
-                Some(min == 2)
-            );
+            assert_eq!(is_supported(&History::new(&run), &finding), Some(min == 2));
         }
     }
 
     #[test]
-    fn a_loss_without_a_cause_fails() {
-        let answer = Answer::of(&run(
-            "set acks=1 / at 0 pause-fetch 2,3 / at 1s produce / at 2s kill 1",
-        ));
-        assert_eq!(losses::check_explained(&answer), Ok(()));
+    fn a_missing_or_misplaced_entry_fails() {
+        let run = run("set acks=1 / at 0 pause-fetch 2,3 / at 1s produce / at 2s kill 1");
+        let history = History::new(&run);
+        let summary = Analysis::of(&run).summary;
+        let passes = |summary: &highwater_summary::Summary| {
+            entries::check(&history, summary).is_ok()
+                && losses::check_explained(&history, &summary.answer).is_ok()
+        };
+        assert!(passes(&summary));
 
-        let mut short = answer.clone();
-        short.reasons.remove(0);
-        assert!(losses::check_explained(&short).is_err());
-
-        let mut full = answer;
-        full.full.details.remove(0);
-        assert!(losses::check_explained(&full).is_err());
+        for index in 0..summary.answer.entries.entries.len() {
+            let mut moved = summary.clone();
+            moved.answer.entries.entries[index].at.0 += 500;
+            assert!(!passes(&moved), "entry {index}");
+        }
+        let mut without_loss = summary;
+        without_loss
+            .answer
+            .entries
+            .entries
+            .retain(|it| it.election.is_none());
+        assert!(!passes(&without_loss));
     }
 }

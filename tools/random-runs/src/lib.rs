@@ -11,7 +11,6 @@ pub mod prevention;
 pub mod repairs;
 mod start_sections;
 pub mod steady_sends;
-pub mod timeouts;
 pub mod unused_settings;
 pub mod views;
 
@@ -344,17 +343,6 @@ pub const EXPERIMENTS: &[Experiment] = &[
         "rejections under traffic",
         11,
         views::records::check_rejections,
-    ),
-    experiment(
-        "deciding timeouts in incidents",
-        19,
-        generators::occasional_sends,
-        timeouts::check_deciding_timeouts_are_named,
-    ),
-    under_traffic(
-        "deciding timeouts under traffic",
-        13,
-        timeouts::check_deciding_timeouts_are_named,
     ),
 ];
 

@@ -48,10 +48,10 @@ fn check_frozen_hw(case: &Case, before: &SummarizedRun) -> Result<u64, String> {
 
 fn check_slow_acks(case: &Case, before: &SummarizedRun) -> Result<u64, String> {
     let outages = before.summary.outages.writes.iter();
-    let mut causes = outages
+    let mut phases = outages
         .filter(|outage| outage.period.end.is_none())
-        .flat_map(|outage| &outage.causes);
-    if !causes.any(|found| matches!(found.cause, WaitReason::SlowAck(_))) {
+        .filter_map(|outage| outage.phases.last());
+    if !phases.any(|phase| matches!(phase.reason, WaitReason::SlowAck(_))) {
         return Ok(0);
     }
 

@@ -5,7 +5,7 @@ use highwater_core::kafka::settings::ProducerMetadata;
 use highwater_core::scenario::{Scenario, When, names};
 use highwater_core::sim::{self, Run, impact::Blocker};
 use highwater_summary::answer::Period;
-use highwater_summary::{Finding, Service, Summary};
+use highwater_summary::{Service, Summary};
 
 use crate::claims::send_step;
 use crate::{Case, SummarizedRun};
@@ -136,14 +136,16 @@ fn derived_tile_periods(summary: &Summary) -> Vec<Period> {
     periods.into_iter().flatten().collect()
 }
 
-/// The periods of the live line and of the answer's causes.
+/// The periods in which the clients waited for one reason.
 fn cause_periods(summary: &Summary) -> Vec<Period> {
-    let answer = &summary.answer;
-    let live = [Service::Writes, Service::Reads].map(|service| summary.waits.periods(service));
-    let findings = answer.reasons.iter().chain(&answer.full.details);
-    let causes = findings
-        .filter_map(Finding::wait_cause)
-        .flat_map(|it| &it.periods);
-    let waits = live.into_iter().flatten().chain(causes);
-    waits.map(|it| it.period()).collect()
+    let waits = Service::BOTH
+        .into_iter()
+        .flat_map(|it| summary.waits.periods(it));
+    let phases = Service::BOTH
+        .into_iter()
+        .flat_map(|it| summary.answer.entries.phases(it));
+    waits
+        .map(|it| it.period())
+        .chain(phases.map(|it| it.period))
+        .collect()
 }

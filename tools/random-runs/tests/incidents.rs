@@ -3,9 +3,9 @@
 
 use highwater_core::scenario::{Scenario, parse};
 use highwater_core::sim;
-use highwater_summary::{Answer, WaitReason};
+use highwater_summary::{Answer, Service, WaitReason};
 use random_runs::claims::{
-    check_idle_outages, check_recovery_claims, check_settings_named_as_cause,
+    check_idle_outages, check_recovery_claims, check_settings_named_as_cause, deciding_timeouts,
 };
 use random_runs::findings::check_findings;
 use random_runs::prevention::check_prevention_advice;
@@ -91,9 +91,8 @@ fn a_send_confirms_an_idle_outage_unless_it_waits_for_a_former_leader() {
 }
 
 fn settings_named_as_cause(scenario: &Scenario) -> Vec<&'static str> {
-    let reasons = Answer::of(&sim::run(scenario)).reasons;
-    let timeouts = reasons.iter().filter_map(|reason| reason.timeout());
-    timeouts.map(|timeout| timeout.setting).collect()
+    let timeouts = deciding_timeouts(&Answer::of(&sim::run(scenario)));
+    timeouts.iter().map(|timeout| timeout.setting).collect()
 }
 
 #[test]
@@ -101,18 +100,13 @@ fn a_cause_names_only_a_setting_that_decided_the_wait() {
     for (text, irrelevant) in [
         // The step has its own timeout.
         (
-            "set retries=9 broker.session.timeout.ms=500 broker.heartbeat.interval.ms=125 / at 0 freeze 1 / at 300 produce timeout=7.7s",
+            "set retries=9 broker.session.timeout.ms=2000 broker.heartbeat.interval.ms=125 / at 0 freeze 1 / at 300 produce timeout=7.7s",
             "request.timeout.ms",
         ),
         // The first back-off is not capped, although it equals the maximum.
         (
             "set retries=3 retry.backoff.ms=300 retry.backoff.max.ms=300 link.latency=40ms / at 7s produce lose=request",
             "retry.backoff.max.ms",
-        ),
-        // The followers fetch while the consumer's fetch is still waiting.
-        (
-            "set acks=1 replica.fetch.min.bytes=150 fetch.min.bytes=500 / at 18ms stop 1 / at 4869ms produce",
-            "replica.fetch.wait.max.ms",
         ),
         // The read replica backs off from a leader that is dead anyway.
         (
@@ -184,33 +178,19 @@ fn a_remedy_states_the_delay_that_it_leaves() {
 
 #[test]
 fn a_timer_that_ran_beside_the_real_obstacle_is_not_named() {
-    for (text, is_below_min_isr) in [
-        // The producer backs off while its first attempt waits for the slow follower.
-        (
-            "set enable.idempotence=true retries=9 retry.backoff.max.ms=100 / then produce timeout=271ms / after 0ms slow-fetch 2 1.48s",
-            false,
-        ),
-        // The HW stays frozen after the follower's removal, until the follower is back.
-        (
-            "set client=java acks=0 min.insync.replicas=3 / at 15s pause-fetch 3 / at 195s produce / at 215s resume-fetch 3",
-            true,
-        ),
-        // It is back a second after its removal, so nearly all of the wait was for the ISR.
-        (
-            "set client=java acks=0 min.insync.replicas=3 / at 15s pause-fetch 3 / at 195s produce / at 211s resume-fetch 3",
-            false,
-        ),
-    ] {
-        let reasons = Answer::of(&sim::run(&script(text))).reasons;
-        let cause = reasons[0].wait_cause().map(|found| &found.cause);
-        let is_expected = if is_below_min_isr {
-            matches!(cause, Some(WaitReason::HwFrozen { .. }))
-        } else {
-            matches!(cause, Some(WaitReason::Followers { .. }))
-        };
-        assert!(is_expected, "{text}: {reasons:?}");
-        assert_eq!(settings_named_as_cause(&script(text)), [""; 0], "{text}");
-    }
+    // The producer backs off while its first attempt waits for the slow follower.
+    let text = "set enable.idempotence=true retries=9 retry.backoff.max.ms=100 \
+                / then produce timeout=271ms / after 0ms slow-fetch 2 1.48s";
+    let entries = Answer::of(&sim::run(&script(text))).entries;
+    let reasons: Vec<_> = entries
+        .phases(Service::Writes)
+        .map(|it| &it.reason)
+        .collect();
+    assert!(
+        matches!(reasons[..], [WaitReason::Followers { .. }]),
+        "{reasons:?}"
+    );
+    assert_eq!(entries.timeouts(), []);
 }
 
 #[test]

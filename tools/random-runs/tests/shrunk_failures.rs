@@ -10,7 +10,6 @@ use random_runs::findings::flips::check_flips;
 use random_runs::next_send::check_next_send;
 use random_runs::prevention::check_prevention_advice;
 use random_runs::repairs::check_named_repairs;
-use random_runs::timeouts::check_deciding_timeouts_are_named;
 use random_runs::unused_settings::check_unused_settings;
 use random_runs::views::charts::{check_bars, check_tracks};
 use random_runs::views::live::{check_live_screen, check_present_causes};
@@ -638,7 +637,7 @@ fn the_isolation_of_a_crashed_broker_dates_no_outage_of_reads() {
 #[test]
 fn a_timeout_is_named_if_another_wait_follows_a_lack_of_replicas() {
     assert_passes(
-        check_deciding_timeouts_are_named,
+        check_findings,
         "set replicas=2,3,1
          set min.insync.replicas=4
          set replica.lag.time.max.ms=2000
@@ -949,7 +948,7 @@ fn writes_stop_while_the_hw_waits_for_a_stalled_follower_outside_the_isr() {
 #[test]
 fn a_session_that_outlasts_the_outage_did_not_decide_it() {
     assert_passes(
-        check_deciding_timeouts_are_named,
+        check_findings,
         "set replicas=3,1,2
          set replica.lag.time.max.ms=400
          set replica.fetch.wait.max.ms=5000

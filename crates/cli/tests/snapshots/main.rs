@@ -14,6 +14,7 @@ use std::process::Command;
 use expect_test::expect_file;
 use highwater_core::kafka::settings::Settings;
 use highwater_i18n::Text;
+use highwater_i18n::entry::format_list;
 use highwater_lab::session::{Session, library};
 use highwater_lab::toggle::Toggle;
 
@@ -68,27 +69,24 @@ fn reported_incidents_keep_their_corrections() {
             "producer-stuck-at-former-leader",
             &[
                 "Writes: still stopped (it ends by itself",
-                "since 5.2 s. The producer kept using former leader 1",
+                "The producer keeps using old leader 1",
                 "metadata.max.age.ms",
             ][..],
         ),
         ("lost-quorum-unsaid", &["quorum has no majority"]),
         (
             "reorder-hides-min-isr",
-            &["Broker 3 crashed", "min.insync.replicas=2"],
+            &["Broker 3 crashes", "need 2 in sync (min.insync.replicas)"],
         ),
         (
             "absent-replica-unnamed",
-            &["Broker 2 shut down at 3 s. Broker 1 shut down at 10 s"],
+            &["3 s  Broker 2 shuts down", "10 s  Leader 1 shuts down"],
         ),
         (
             "min-isr-blamed-for-isr-wait",
-            &["Broker 3 stalled, and writes and reads waited for it, because it was in the ISR.\n"],
+            &["Broker 3 stalls. With acks=all, writes wait for broker 3"],
         ),
-        (
-            "fencing-unnamed",
-            &["fenced brokers 1 and 2", "fenced broker 3"],
-        ),
+        ("fencing-unnamed", &["fences brokers 1, 2 and 3"]),
         (
             "retries-alone-not-offered",
             &["prevented by: retries=2147483647\n"],
@@ -102,7 +100,7 @@ fn reported_incidents_keep_their_corrections() {
         ),
         (
             "reads-stopped-since-fencing",
-            &["Reads have been stopped since 5 s"],
+            &["5 s  Leader 1 is cut off from the cluster. Reads wait"],
         ),
         (
             "crashed-elr-wording",
@@ -112,18 +110,18 @@ fn reported_incidents_keep_their_corrections() {
             "former-leader-unexplained",
             &["no working leader, and only former leader 1 has m6–m120"],
         ),
-        ("idle-stall-listed", &["broker 2 stalled at 20 s. "]),
+        ("idle-stall-listed", &["20 s  Broker 2 stalls.\n"]),
         (
             "links-and-broker",
-            &["To write again, bring back broker 2, and restore its links."],
+            &["To write again, reconnect broker 2 and then restart broker 2."],
         ),
         (
             "minor-loss-told-first",
-            &["\nm24–m120 went to silent broker 2"],
+            &["Silent broker 2 never appends 97 records"],
         ),
         (
             "onset-still-the-leader",
-            &["Broker 1 froze at 5 s, and broker 1 crashed at 30 s."],
+            &["5 s  Leader 1 freezes", "30 s  Broker 1 crashes"],
         ),
         ("same-fix-twice", &["writes stay stopped) · acks=1 ("]),
         (
@@ -145,7 +143,7 @@ fn reported_incidents_keep_their_corrections() {
         ),
         (
             "handover-blames-healthy-follower",
-            &["\nBroker 1 shut down, and the wait was due to the handover to new leader 2.\n"],
+            &["broker 2 takes over. Reads wait for messages that are in transit"],
         ),
         (
             "one-copy-price",
@@ -153,18 +151,18 @@ fn reported_incidents_keep_their_corrections() {
         ),
         (
             "only-reads-waited",
-            &["crashed at 2.2 s, and writes and reads waited for the controller"],
+            &["Writes also stop from 2.2 s to 11.3 s, starting when leader 1 crashes"],
         ),
-        ("second-fault-hidden", &["broker 3 stalled at 5 s"]),
+        ("second-fault-hidden", &["5 s  Broker 3 stalls"]),
         (
             "single-replica-unsaid",
             &["broker 1, which has the only replica"],
         ),
         (
             "stale-hw-join-unsaid",
-            &["Broker 3 joined the ISR at a new leader's stale HW"],
+            &["Broker 3 got in sync at a stale HW"],
         ),
-        ("stall-omitted", &["broker 2 stalled at 12.8 s"]),
+        ("stall-omitted", &["12.8 s  Broker 2 stalls"]),
         (
             "elr-keeps-removed-replicas",
             &["Writes: still stopped", "a removed replica in the ELR"],
@@ -176,19 +174,16 @@ fn reported_incidents_keep_their_corrections() {
         ("elr-only-postpones-the-loss", &["prevented by: acks=all"]),
         (
             "since-has-a-later-cause",
-            &[
-                "Broker 3 stalled at 3 s, and reads waited for it",
-                "since 3 s. The consumer now",
-            ],
+            &["3 s  Broker 3 stalls", "keeps polling old leader 1"],
         ),
         ("no-leader-but-acks-go-on", &["went on acknowledging sends"]),
         (
             "slow-follower-unnamed",
-            &["\nBroker 2 slowed down, and writes and reads waited for it"],
+            &["Broker 2 slows down. With acks=all, writes wait for broker 2"],
         ),
         (
             "preferred-election-unnamed",
-            &["because of a preferred leader election"],
+            &["in a preferred leader election"],
         ),
         (
             "kill-all-fix-adds-replica",
@@ -199,12 +194,8 @@ fn reported_incidents_keep_their_corrections() {
             ],
         ),
         (
-            "reads-number-from-unnamed-fault",
-            &["Broker 3 stalled at 25 s, and reads waited"],
-        ),
-        (
             "acks0-loss-early-and-unexplained",
-            &["has m5–m15", "broker 2 had not fetched them"],
+            &["2 s  Broker 2 stalls", "can be elected has 11 records"],
         ),
     ] {
         let file = format!("crates/cli/tests/snapshots/reports/{name}.hw");
@@ -215,6 +206,16 @@ fn reported_incidents_keep_their_corrections() {
         assert!(!answer.contains("limit of work"), "{name}");
         assert!(!answer.contains("assumed to survive"), "{name}");
     }
+}
+
+#[test]
+fn the_whole_list_explains_the_other_clients_tile() {
+    let file = "crates/cli/tests/snapshots/reports/reads-number-from-unnamed-fault.hw";
+    let output = highwater(&["run", file]);
+    assert!(
+        output.contains("25 s  Broker 3 stalls. Reads wait"),
+        "{output}"
+    );
 }
 
 #[test]
@@ -279,7 +280,8 @@ fn describe_scenario(id: &str) -> String {
     }
 
     let mut snapshot = format!("# {story}\n\n## Full verdict\n{}\n", verdict.title);
-    for detail in &verdict.details {
+    let entries = format_list(&Text::english(), &session.result().answer().entries);
+    for detail in entries.iter().chain(&verdict.details) {
         snapshot.push_str(&format!("{detail}\n"));
     }
     for (headings, answer) in answers {

@@ -3,36 +3,10 @@
 use highwater_core::kafka::cause::Rule;
 use highwater_core::kafka::event::{Event, EventKind};
 use highwater_core::kafka::ids::{BrokerId, Millis};
-use highwater_core::scenario::Action;
 use highwater_core::sim::Run;
-use highwater_summary::scenes::{Opening, Role, Scene};
+use highwater_summary::scenes::{Role, Scene};
 
 use crate::timeline::{Lane, Span};
-
-/// Whether the scene opens with a fault, such as a crash or a timeout, and contributed to the run's
-/// loss or delay.
-pub fn is_causal_fault(run: &Run, scene: &Scene) -> bool {
-    let is_fault = match scene.opening {
-        Opening::Start | Opening::Replication | Opening::Recovery(_) => false,
-        Opening::Timer(_) => true,
-        Opening::Step(step) => match &run.scenario.steps[step as usize].action {
-            Action::Produce(call) => {
-                call.retry_of.is_some() || call.lose_request || call.lose_response
-            }
-            Action::Fetch { lose_response, .. } => *lose_response,
-            Action::Traffic(_)
-            | Action::Start { .. }
-            | Action::StartController
-            | Action::ResumeFetch(_)
-            | Action::CatchUp(_)
-            | Action::Thaw(_)
-            | Action::Heal(_)
-            | Action::HealAll => false,
-            _ => true,
-        },
-    };
-    is_fault && matches!(scene.role, Role::Cause | Role::AckOfLost)
-}
 
 /// A follower dropped records by truncating to its own HW.
 pub struct StaleHwTruncation {

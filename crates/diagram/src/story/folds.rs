@@ -60,7 +60,7 @@ impl Story {
             .position(|row| row.heading.role == Role::Loss);
         let is_before_loss = |index| loss.is_none_or(|loss| index < loss);
         let deciding_fault = (0..self.rows.len())
-            .rfind(|&index| self.rows[index].heading.is_cause && is_before_loss(index));
+            .rfind(|&index| self.rows[index].heading.is_fault && is_before_loss(index));
 
         let rank = |index: usize| {
             let row = &self.rows[index];
@@ -76,7 +76,7 @@ impl Story {
                 Role::AckOfLost => 3,
                 // Rank a cause higher if it precedes the first loss, because later causes add
                 // little to the explanation.
-                Role::Cause if is_before_loss(index) && row.heading.is_cause => 2,
+                Role::Cause if is_before_loss(index) && row.heading.is_fault => 2,
                 // Without this row, records would vanish from a log unexplained.
                 _ if drops_records => 2,
                 // The author's own numbers are the premise of the other rows.

@@ -2,7 +2,7 @@
 //! that the run's summary reports.
 
 use highwater_core::kafka::ids::Millis;
-use highwater_i18n::answer::describe_outage_cause;
+use highwater_i18n::entry::describe_outage_cause;
 use highwater_i18n::say;
 use highwater_summary::scenes::{Opening, Scene};
 use highwater_summary::{
@@ -180,6 +180,7 @@ pub fn explain_ended_outage(context: &SceneContext<'_>, scene: &Scene) -> Option
     let mut outages = context.timeline().outages.long_outages(service);
     describe_outage_cause(
         context.text,
+        service,
         outages.find(|outage| outage.period.end == Some(scene.start.at))?,
     )
 }

@@ -256,8 +256,7 @@ fn scene_heading(
         scene.role
     };
     let drops_before_loss = role == Role::Cause && drops_records;
-    let is_cause =
-        drops_before_loss || (!context.hides_future && causes::is_causal_fault(run, scene));
+    let is_cause = scene.is_cause && !context.hides_future && context.parts.has(FigurePart::Causes);
 
     let title = scene_title(context.text, run, context.index(), scene, context.end);
     SceneHeading {
@@ -266,7 +265,8 @@ fn scene_heading(
         terms: partition::heading_abbreviations(context, scene, &isr),
         isr,
         role,
-        is_cause: context.parts.has(FigurePart::Causes) && is_cause,
+        is_cause,
+        is_fault: is_cause && scene.is_fault,
         is_routine: is_routine(run, scene),
         shows_data_loss: role == Role::Loss || drops_before_loss,
         ..SceneHeading::default()
@@ -325,6 +325,7 @@ fn merge_compared_rows(a: Vec<StoryRow>, b: Vec<StoryRow>) -> Vec<StoryRow> {
             (Some(mut in_a), Some(in_b)) if looks_same(&in_a, &in_b) => {
                 in_a.heading.role = in_a.heading.role.max(in_b.heading.role);
                 in_a.heading.is_cause |= in_b.heading.is_cause;
+                in_a.heading.is_fault |= in_b.heading.is_fault;
                 in_a.heading.shows_data_loss |= in_b.heading.shows_data_loss;
                 rows.push(in_a);
             }

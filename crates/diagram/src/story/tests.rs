@@ -299,7 +299,7 @@ fn only_a_loss_and_the_truncations_behind_it_are_harmful() {
 }
 
 #[test]
-fn only_faults_are_marked_as_causes() {
+fn the_scenes_with_an_entry_are_marked_as_causes() {
     let rows = story_in(&Text::english(), &[&run("four-toggles")], None).rows;
     let causes = rows.iter().filter(|row| row.heading.is_cause);
     assert_eq!(
@@ -309,7 +309,9 @@ fn only_faults_are_marked_as_causes() {
         [
             "Broker 2 shuts down",
             "Broker 3 shuts down",
-            "Broker 1 crashes"
+            "Broker 1 crashes",
+            "Brokers 2 and 3 restart",
+            "The controller declares broker 1 dead"
         ]
     );
 }
@@ -387,7 +389,7 @@ fn the_causes_of_a_result_are_folded_last() {
     assert_eq!(
         titles.collect::<Vec<_>>(),
         [
-            "Broker 3 shuts down",
+            "Broker 3 restarts",
             "Broker 2 shuts down",
             "Send m3",
             "Send m4"

@@ -20,14 +20,13 @@ pub fn describe_wait(context: &SceneContext<'_>, reason: &WaitReason) -> Option<
         | ClientsCutOff(broker) => say!(text, BlockerUnresponsive, broker),
         LeaderCutOff(broker) => say!(text, BlockerLeaderCutOff, broker),
         NoController { .. } | ControllerElection => say!(text, BlockerControllerDown),
-        LateMetadata(broker) | Handover { to: broker, .. } => {
+        LateMetadata(broker) => {
             say!(text, BlockerLeaderChange, broker)
         }
         SmallIsr { .. } | ImpossibleMinIsr { .. } | HwFrozen { .. } => {
             say!(text, BlockerBelowMinIsr)
         }
         Followers { brokers, .. }
-        | TooFarBehind(brokers)
         | JoiningFollowers(brokers)
         | RemovalNeededController(brokers) => {
             say!(text, BlockerFollowers, brokers = broker_list(brokers))
@@ -37,7 +36,7 @@ pub fn describe_wait(context: &SceneContext<'_>, reason: &WaitReason) -> Option<
         | HangingTransaction { number: n, .. } => {
             describe_transaction_wait(text, context.index(), *n, context.end.at)
         }
-        FollowerHw(broker) | ReadReplicaNotFetching(broker) | ConsumerAtStalledFollower(broker) => {
+        FollowerHw(broker) | ReadReplicaNotFetching(broker) => {
             say!(text, BlockerFollowerHw, broker)
         }
         ConsumerAtStaleLeader(broker) => say!(text, BlockerWrongLeader, broker),
@@ -48,8 +47,6 @@ pub fn describe_wait(context: &SceneContext<'_>, reason: &WaitReason) -> Option<
 
         // The cell's grey background shows a missing leader.
         LeaderAway { .. }
-        | LeaderSession { .. }
-        | NoSuccessor(_)
         | NoCandidate { .. }
         | NoReplicaUp
         | NewDisk(_)
@@ -59,13 +56,11 @@ pub fn describe_wait(context: &SceneContext<'_>, reason: &WaitReason) -> Option<
         SlowAck(_)
         | PreviousTransaction(_)
         | WrongLeader { .. }
-        | FailedLeader { .. }
         | ProducerAtUnresponsiveBroker(_)
         | ProducerAtStaleLeader(_)
         | Unreachable(_)
         | Connecting(_)
         | SequenceGap
-        | RetryBackoff
         | ConnectionQueue(_)
         | Network
         | ProducerQueue

@@ -132,7 +132,7 @@ impl Cut {
             endless: false,
             is_idle: outage.is_idle && period.end.is_some(),
             blocker: None,
-            causes: Vec::new(),
+            phases: Vec::new(),
             periods: Vec::new(),
         })
     }

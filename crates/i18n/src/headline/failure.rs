@@ -5,10 +5,10 @@ use highwater_core::sim::impact::Delivery;
 use highwater_summary::answer::{LeaderMove, Misdirection};
 use highwater_summary::{Expiry, FailureFinding, IsrShortfall, SendLimit};
 
-use super::cause;
 use crate::arg::Arg;
 use crate::difference::outcome_words;
 use crate::impact::duration;
+use crate::timeout::{describe_timeout, with_timeout};
 use crate::{Key, Text, say};
 
 /// Says which sends failed, with which error, and why.
@@ -23,7 +23,7 @@ pub fn describe(text: &Text, finding: &FailureFinding) -> String {
             limit,
         } => {
             let outcome = outcome_clause(text, records.into(), *outcome, *is_rejected);
-            let mut cause = cause::with_timeout(text, outcome, *timeout);
+            let mut cause = with_timeout(text, outcome, *timeout);
             if let Some(misdirection) = misdirection {
                 let why = misdirection_clause(text, *misdirection);
                 cause = say!(text, SendFailedBecause, cause, why);
@@ -65,7 +65,7 @@ pub fn describe(text: &Text, finding: &FailureFinding) -> String {
             timeouts,
         } => {
             let errors = error_list(text, errors);
-            let timeouts = timeouts.iter().map(|it| cause::describe_timeout(text, it));
+            let timeouts = timeouts.iter().map(|it| describe_timeout(text, it));
             let list = text.join(
                 Key::AnswerClauses,
                 &mut [errors].into_iter().chain(timeouts),
@@ -146,7 +146,7 @@ fn min_isr_clause(text: &Text, shortfall: IsrShortfall) -> String {
     say!(text, SendTooFewInSync, size, n = most, min)
 }
 
-pub fn misdirection_clause(text: &Text, misdirection: Misdirection) -> String {
+fn misdirection_clause(text: &Text, misdirection: Misdirection) -> String {
     let Misdirection::StaleMetadata(change) = misdirection else {
         return say!(text, SendToNonLeader);
     };

@@ -11,6 +11,9 @@ use crate::{Text, say};
 pub fn describe(text: &Text, finding: &NoteFinding) -> Vec<String> {
     let only = match finding {
         NoteFinding::AckedByAll => say!(text, AckedByAll),
+        NoteFinding::AckedByLeader(record) => {
+            say!(text, AckedByLeader, record = text.record_name(*record))
+        }
         NoteFinding::AckedWithFewer {
             record,
             copies,

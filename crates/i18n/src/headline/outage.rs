@@ -1,47 +1,49 @@
 //! Words the outages and waits of writes and reads.
 
 use highwater_summary::answer::Period;
+use highwater_summary::prevention::Traffic;
 use highwater_summary::{ExitReason, OutageFinding, Part, Service};
 
-use super::cause::{self, cause_clause};
-use super::{delay, fault, repair};
 use crate::answer::describe_delay;
 use crate::arg::{Arg, broker_list};
-use crate::impact::{blocker, duration};
+use crate::entry::{event_clause, sentence, wait_clause};
+use crate::impact::duration;
 use crate::prevention::traffic_name;
+use crate::timeout::{describe_timeout, with_timeout};
 use crate::{Key, Text, say};
 
 /// Says how long a client waited, what for, or what will end the wait.
-pub fn describe(text: &Text, finding: &OutageFinding) -> Vec<String> {
-    let only = match finding {
+pub fn describe(text: &Text, finding: &OutageFinding) -> String {
+    match finding {
         &OutageFinding::Outage {
             part,
             period,
             is_idle,
-            is_longest,
             only_acks_all,
+        } => outage_sentence(text, part, period, is_idle, only_acks_all),
+        OutageFinding::OtherOutage {
+            service,
+            period,
+            began,
         } => {
-            let statement = outage_sentence(text, part, period, is_idle, only_acks_all);
-            if is_longest {
-                statement
-            } else {
-                let at = duration(period.start);
-                say!(text, OutageAt, at, text = statement)
+            let traffic = traffic_name((*service).into());
+            let from = duration(period.start);
+            let cause = match period.end {
+                Some(end) => say!(text, OtherOutage, traffic, from, to = duration(end)),
+                None => say!(text, OtherOutageLasts, traffic, from),
+            };
+            match began
+                .as_ref()
+                .and_then(|entry| event_clause(text, entry, None))
+            {
+                Some(event) => sentence(text, say!(text, OtherOutageWhen, cause, event)),
+                None => sentence(text, cause),
             }
         }
-        OutageFinding::LeaderLostContact {
-            broker,
-            at,
-            timeout,
-        } => say!(
-            text,
-            LeaderLostContact,
-            broker,
-            at = duration(*at),
-            setting = cause::describe_timeout(text, timeout)
-        ),
-        OutageFinding::CutOffFromFollowers(brokers) => {
-            say!(text, LeaderCutOff, brokers = broker_list(brokers))
+        OutageFinding::StillStopped(service, phase) => {
+            let clients = Traffic::from(*service);
+            let why = wait_clause(text, clients, phase);
+            say!(text, StillStopped, traffic = traffic_name(clients), why)
         }
         OutageFinding::MinIsrUnenforced => say!(text, MinIsrUnenforced),
         &OutageFinding::Waited {
@@ -76,32 +78,13 @@ pub fn describe(text: &Text, finding: &OutageFinding) -> Vec<String> {
             say!(text, VerdictDurations, name, list)
         }
         OutageFinding::Unbatched => say!(text, StallUnbatched),
-        OutageFinding::Because(found) => say!(text, CauseWhole, cause = cause_clause(text, found)),
-        OutageFinding::Delayed {
-            faults,
-            traffic,
-            cause,
-        } => return delay::delayed(text, faults, *traffic, cause),
-        OutageFinding::Faults(faults) => fault::sentence(text, faults),
-        OutageFinding::StillBlocked {
-            writes,
-            reads,
-            cause,
-            in_sync,
-        } => return delay::still_blocked(text, *writes, *reads, cause, *in_sync),
-        OutageFinding::EndsAtRebalance(timeout) => {
-            say!(
-                text,
-                EndsAtRebalance,
-                timeout = cause::describe_timeout(text, timeout)
-            )
-        }
+        OutageFinding::Because(phase) => sentence(text, wait_clause(text, Traffic::Writes, phase)),
         OutageFinding::OutageAtRefresh {
             broker,
             traffic,
             timeout,
         } => {
-            let timeout = cause::describe_timeout(text, timeout);
+            let timeout = describe_timeout(text, timeout);
             say!(
                 text,
                 OutageAtRefresh,
@@ -110,10 +93,6 @@ pub fn describe(text: &Text, finding: &OutageFinding) -> Vec<String> {
                 timeout
             )
         }
-        OutageFinding::WritesStayBlocked(by) => {
-            say!(text, WritesStayBlocked, why = blocker(text, by))
-        }
-        OutageFinding::MustRecover(needed) => repair::must_recover(text, needed),
         OutageFinding::ShutdownBlocked(brokers) => {
             say!(text, ShutdownWaited, brokers = broker_list(brokers))
         }
@@ -125,8 +104,8 @@ pub fn describe(text: &Text, finding: &OutageFinding) -> Vec<String> {
             let brokers = broker_list(brokers);
             match reason {
                 ExitReason::OldSession => {
-                    let timeout = cause::describe_timeout(text, &cause::brief_timeout(*session));
-                    say!(text, ExitedInOldSession, brokers, timeout)
+                    let cause = say!(text, ExitedInOldSession, brokers);
+                    sentence(text, with_timeout(text, cause, Some(*session)))
                 }
                 ExitReason::RegistrationTimeout => say!(text, ExitedUnregistered, brokers),
                 ExitReason::LongerLog { hangs: true } => say!(text, HungWithLongerLog, brokers),
@@ -136,14 +115,7 @@ pub fn describe(text: &Text, finding: &OutageFinding) -> Vec<String> {
         OutageFinding::StartIgnored { broker, at } => {
             say!(text, StartIgnored, broker, at = duration(*at))
         }
-        OutageFinding::TimeoutInOutage { at, timeout } => say!(
-            text,
-            TimeoutInOutage,
-            at = duration(*at),
-            timeout = cause::describe_timeout(text, timeout)
-        ),
-    };
-    vec![only]
+    }
 }
 
 fn outage_sentence(

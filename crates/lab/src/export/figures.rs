@@ -10,12 +10,12 @@ use highwater_diagram::view::TimelineView;
 use highwater_i18n::answer::{self, Part};
 use highwater_i18n::arg::millis;
 use highwater_i18n::warnings::{WarningSeverity, script_warnings, start_gap_warnings};
-use highwater_i18n::{Text, headline, prevention, say};
+use highwater_i18n::{Text, prevention, say};
 use highwater_summary::prevention::Prevention;
-use highwater_summary::{Finding, NoteFinding};
 
 use super::messages;
 use super::options::ExportOptions;
+use crate::cause;
 use crate::figure::{AnswerLength, FigureSpec, SceneTitles};
 use crate::link::Tab;
 use crate::session::playback::Progress;
@@ -114,7 +114,7 @@ impl<'a> Sections<'a> {
         let ShortAnswer {
             results, reason, ..
         } = ShortAnswer::for_figure(text, session);
-        let cause = text.sentences(reason);
+        let cause = text.sentences(reason.lines);
 
         let mut blocks = Vec::new();
         for (side, (words, severity)) in Side::enumerate(results) {
@@ -125,12 +125,7 @@ impl<'a> Sections<'a> {
             blocks.push(picture::draw_result_line(&words, severity, width));
         }
         blocks.push(Figure::paragraph(TextStyle::LEAD_SENTENCE, &cause, width));
-        blocks.push(draw_warnings(
-            text,
-            session.result(),
-            !cause.is_empty(),
-            width,
-        ));
+        blocks.push(draw_warnings(text, session.result(), &cause, width));
         Figure::column(2, blocks)
     }
 
@@ -268,11 +263,10 @@ fn draw_outcome_summary(
     width: u32,
 ) -> Figure {
     let parts = Part::ALL.map(|part| answer::format_part(text, result.answer(), part));
-    let mut cause = answer::short_cause(text, result.answer());
-    // Omit the hint to send a record, because a picture has no controls.
-    if !has_cause || result.answer().reasons == [Finding::Note(NoteFinding::SendHint)] {
-        cause.clear();
-    }
+    let cause =
+        has_cause.then(|| cause::statement(text, result, None, result.answer().main_part()));
+    let told = cause.flatten().unwrap_or_default();
+    let mut cause = told.clone();
 
     // A picture of a moment before the run's end labels the outcome "End result": in front of the
     // cause, or else above the tiles.
@@ -299,22 +293,18 @@ fn draw_outcome_summary(
             blocks.push(Figure::paragraph(TextStyle::BODY, &line, width));
         }
     }
-    blocks.push(draw_warnings(text, result, !cause.is_empty(), width));
+    blocks.push(draw_warnings(text, result, &told, width));
     Figure::column(6, blocks)
 }
 
 /// Draws a run's warnings, apart from those that the heading or the cause has.
-fn draw_warnings(text: &Text, result: &RunResult, has_cause: bool, width: u32) -> Figure {
-    let mut told = start_gap_warnings(text, result.script.scenario());
-    if has_cause {
-        let answer = result.answer();
-        let findings = answer.main_reasons.iter().map(|it| &answer.reasons[*it]);
-        told.extend(findings.map(|it| headline::paragraph(text, it)));
-    }
-
+fn draw_warnings(text: &Text, result: &RunResult, cause: &str, width: u32) -> Figure {
+    let told = start_gap_warnings(text, result.script.scenario());
     let warnings = script_warnings(text, &result.script, &result.run).into_iter();
     let warnings = warnings.filter(|warning| {
-        warning.severity == WarningSeverity::Warning && !told.contains(&warning.text)
+        warning.severity == WarningSeverity::Warning
+            && !told.contains(&warning.text)
+            && !cause.contains(&warning.text)
     });
     let warnings = text.sentences(warnings.map(|warning| warning.text));
     Figure::paragraph(TextStyle::BODY, &warnings, width)

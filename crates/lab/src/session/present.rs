@@ -1,23 +1,19 @@
-//! Describes one instant of live play: the answer's tiles, the line under them, the caption and the announcements for
+//! Describes one instant of live play: the answer's tiles, the entries, the caption and the announcements for
 //! screen readers. None of them mentions anything later.
 
 mod caption;
-mod cause;
-mod faults;
-mod line;
 mod service;
-mod words;
 
 use highwater_core::kafka::ids::EventId;
+use highwater_core::kafka::settings::Acks;
 use highwater_core::sim::Instant;
 use highwater_i18n::answer::{Part, PartText};
 use highwater_i18n::{Arg, Text, say};
-use highwater_summary::History;
+use highwater_summary::entry::EntryList;
 use highwater_summary::results::{Harm, Results};
+use highwater_summary::{History, Service, ServiceState};
 
 use super::RunResult;
-pub use cause::{Ending, PresentCause};
-pub use faults::HarmlessFaults;
 
 /// A run as far as it has got by an instant.
 #[derive(Clone, Copy, Debug)]
@@ -77,6 +73,41 @@ impl<'a> Present<'a> {
         let results = self.result.results(Some(self.instant));
         let (name, status) = self.named_status(&results, part);
         say!(self.text, AnswerLine, name, value = status.state)
+    }
+
+    /// Every entry so far.
+    pub fn entries(self) -> EntryList {
+        let summary = &self.result.summary;
+        summary
+            .answer
+            .entries
+            .until(&summary.losses, self.instant.at, self.next_event)
+    }
+
+    /// Whether nothing has gone wrong yet. A view with buttons then suggests a fault to try.
+    pub fn is_before_any_fault(self) -> bool {
+        let index = self.result.index();
+        let faults = index.spans_until(self.next_event.0, |status| {
+            let mut replicas = status.partition.replicas.iter();
+            let has_fault = replicas.any(|id| status.fault_of(*id).is_some());
+            (has_fault || status.controller_down).then_some(())
+        });
+        faults.is_empty() && self.is_running()
+    }
+
+    fn is_running(self) -> bool {
+        [Service::Writes, Service::Reads]
+            .iter()
+            .all(|service| self.history.state(*service, self.instant.at) == ServiceState::Running)
+    }
+
+    /// Says what `acks` waits for, while there is nothing else to tell.
+    pub fn describe_acks(self) -> String {
+        match self.result.run.scenario.settings.acks {
+            Acks::All => say!(self.text, NowAcksAll),
+            Acks::Leader => say!(self.text, NowAcksLeader),
+            Acks::None => say!(self.text, NowAcksNone),
+        }
     }
 
     /// The facts whose events have happened.

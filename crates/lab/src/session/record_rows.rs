@@ -1,12 +1,13 @@
 //! Decides whether the cluster view draws record rows, and ties them to the rest of the screen.
 
 use highwater_core::kafka::ids::{BrokerSet, Millis};
+use highwater_core::kafka::settings::Acks;
 use highwater_core::scenario::Action;
 use highwater_core::sim::Instant;
 use highwater_diagram::cluster::records::{RowContext, RowSource};
 use highwater_diagram::cluster::{ClusterSnapshot, LogStyle};
 use highwater_diagram::part::Parts;
-use highwater_summary::Service;
+use highwater_summary::{LONG_WAIT, Service, ServiceState, WaitReason};
 
 use super::{RunResult, Session};
 
@@ -66,6 +67,24 @@ impl RunResult {
             _ => false,
         });
         scenario.has_traffic() && !has_initial_records && !needs_offsets
+    }
+
+    /// Why `service` waits at time `now`, if it has waited a second.
+    fn present_reason(&self, service: Service, now: Millis) -> Option<&WaitReason> {
+        let history = self.history();
+        let has_waited = history.longest_wait(service, now).is_some()
+            || matches!(history.state(service, now), ServiceState::Stopped(time) if time >= LONG_WAIT);
+        if !has_waited {
+            return None;
+        }
+        if let Some(period) = self.summary.waits.at(service, now) {
+            return Some(&period.by);
+        }
+
+        // An `acks=0` send has no wait of its own, but its record can still be on its way.
+        let has_unconfirmed_send = self.run.scenario.settings.acks == Acks::None
+            || self.impact.writes.iter().any(|it| it.ack.is_none());
+        has_unconfirmed_send.then_some(&WaitReason::ProducerQueue)
     }
 
     /// The context of rows that have room for `columns` records, at time `now`.

@@ -107,7 +107,7 @@ mod tests {
         let answer = ShortAnswer::for_lab(&Text::english(), &session);
         let unknown = "Data: unknown (the script has errors)".to_owned();
         assert_eq!(answer.results, [(unknown, Severity::Neutral)]);
-        assert_eq!((answer.reason.len(), answer.clients.len()), (0, 0));
+        assert_eq!((answer.reason, answer.clients), Default::default());
         assert_eq!(*session.scenario(), scenario);
     }
 

@@ -89,7 +89,7 @@ impl Embed {
             } = ShortAnswer::for_figure(text, &run);
             results
                 .into_iter()
-                .map(|(words, _)| [words].into_iter().chain(reason.clone()).collect())
+                .map(|(words, _)| [words].into_iter().chain(reason.lines.clone()).collect())
                 .collect()
         } else {
             run.runs()

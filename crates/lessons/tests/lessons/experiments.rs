@@ -8,6 +8,7 @@ use highwater_core::scenario::print_action;
 use highwater_i18n::Text;
 use highwater_i18n::answer::Part;
 use highwater_i18n::warnings::{WarningSeverity, script_warnings};
+use highwater_lab::cause::Cause;
 use highwater_lab::session::present::Present;
 use highwater_lab::session::{Command, Session};
 use highwater_lab::toggle::Toggle;
@@ -25,8 +26,8 @@ first-ten-minutes | kill 1; read session; read earlier: stopped for; now lost = 
 hw-is-the-lowest-leo | pause-fetch 2; read Reads: nothing new; read Writes: running; until isr = 1,3; read Reads: running
 hw-is-the-lowest-leo | pause-fetch 3; read Reads: nothing new; resume-fetch 3; read Reads: running; now isr = 1,2,3
 acks-on-one-script | pause-fetch 2; kill 1; read records lost; now leader = 2; flip acks=all; read Writes: running; read no loss
-min-isr-is-a-threshold | stop 3; stop 2; read rejects; flip min.isr=1; read Writes: running; read 1 of 3; flip min.isr=3; read rejects
-min-isr-is-a-threshold | stop 1; stop 2; read rejects; flip min.isr=1; read Writes: running; read 1 of 3
+min-isr-is-a-threshold | stop 3; stop 2; read in sync (min.insync.replicas); flip min.isr=1; read Writes: running; read 1 of 3; flip min.isr=3; read in sync (min.insync.replicas)
+min-isr-is-a-threshold | stop 1; stop 2; read in sync (min.insync.replicas); flip min.isr=1; read Writes: running; read 1 of 3
 unclean-election | stop 2; stop 3; kill 1; start 2; until leader = 2; start 1; read records lost; flip unclean=false; until leader = 1; read no loss
 unclean-election | stop 2; stop 3; kill 1; start 3; until leader = 3; start 1; read records lost; flip unclean=false; until leader = 1; read no loss
 in-sync-by-time | pause-fetch 3; read Writes: stopped; until isr = 1,2; read Writes: running; read 2 of 3
@@ -123,7 +124,14 @@ impl<'a> Reader<'a> {
         let present = Present::new(&text, self.session.result(), self.session.playhead());
         let tiles = Part::ALL.map(|part| present.tile(part));
         let tiles = tiles.map(|it| format!("{}: {} ({})\n", it.name, it.value, it.note));
-        tiles.concat() + &text.sentences(present.cause())
+        let cause = Cause::of_result(
+            &text,
+            self.session.result(),
+            Some(self.session.playhead()),
+            Part::Data,
+        );
+        let entries = cause.entries.iter().map(|it| it.words(&text));
+        tiles.concat() + &text.sentences(entries.chain(cause.lines.clone()))
     }
 
     fn holds(&self, condition: &str) -> bool {
@@ -195,7 +203,7 @@ const ENDINGS: [(&str, &str); 8] = [
     ("first-ten-minutes", "earlier: stopped for"),
     ("hw-is-the-lowest-leo", "Reads: running"),
     ("acks-on-one-script", "records lost"),
-    ("min-isr-is-a-threshold", "rejects"),
+    ("min-isr-is-a-threshold", "Writes need 2 in sync"),
     ("unclean-election", "records lost"),
     ("in-sync-by-time", "2 of 3"),
     ("how-long-is-a-failover", "earlier: stopped for"),

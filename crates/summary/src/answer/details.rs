@@ -1,29 +1,18 @@
 //! Builds the [`Details`], which lists each problem of a run with its causes, the most serious
 //! first.
 
-use highwater_core::kafka::ids::Millis;
-
 use super::failures::failed_send_findings;
-use super::leader_changes::{
-    is_handover, kept_acknowledging_findings, last_known_leader_election,
-    leader_lost_contact_findings,
-};
-use super::loss::{endangered_records_findings, lossless_election};
-use super::reason::outlook_finding;
+use super::leader_changes::{is_handover, kept_acknowledging_findings};
+use super::loss::endangered_records_findings;
 use super::record_problem::RecordProblem;
-use super::service::{Delays, ServiceDelays};
-use super::timeouts::unnamed_timeout_findings;
-use super::{Answer, Data, Period, initial_records, notes, repair};
-use crate::cause::{WaitCause, causes_during, superseded_cause};
+use super::service::{ServiceDelays, outage_ahead_finding};
+use super::{Answer, Data, initial_records, notes};
 use crate::delay::{RecordWait, longest_wait_outside_outages};
-use crate::facts::{Facts, LONG_WAIT};
+use crate::facts::Facts;
 use crate::finding::{Finding, NoteFinding, OutageFinding, OutcomeFinding};
-use crate::outages::{Service, ServiceOutage};
+use crate::outages::Service;
 
-/// The limit applies to writes and to reads separately. The longest outages are listed.
-const MAX_LISTED_OUTAGES: usize = 8;
-
-/// Every finding about a run, divided into a headline and the details below it.
+/// Every finding about a run beside its entries, divided into a headline and the details below it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Details {
     /// The headline: a statement that nothing was lost, where true, followed by the worst problem.
@@ -39,7 +28,7 @@ impl Details {
         facts: Facts<'_>,
         data: &Data,
         record_problems: &[RecordProblem],
-        delays: &Delays<'_>,
+        delays: [&ServiceDelays<'_>; 2],
     ) -> Details {
         let problems = problem_findings(facts, record_problems, delays);
         let uneventful = problems.is_empty();
@@ -52,12 +41,9 @@ impl Details {
         }
         title.extend(problems.next());
 
-        let elections = [
-            lossless_election(facts, Period::WHOLE_RUN),
-            last_known_leader_election(facts),
-        ];
+        // The tiles and the entries have the outages.
         let rest = problems
-            .chain(elections.into_iter().flatten().map(|(_, finding)| finding))
+            .filter(|it| !matches!(it, Finding::Outage(OutageFinding::Outage { .. })))
             .chain(notes::informational_findings(facts, uneventful));
         let mut details = Vec::new();
         for finding in rest {
@@ -90,9 +76,9 @@ pub(super) fn other_durations(answer: &Answer) -> Vec<Finding> {
 fn problem_findings(
     facts: Facts<'_>,
     record_problems: &[RecordProblem],
-    delays: &Delays<'_>,
+    delays: [&ServiceDelays<'_>; 2],
 ) -> Vec<Finding> {
-    let Delays { writes, reads, .. } = delays;
+    let [writes, reads] = delays;
     let mut findings = Vec::new();
 
     for problem in record_problems {
@@ -104,26 +90,24 @@ fn problem_findings(
     findings.extend(notes::read_again_finding(facts));
     findings.extend(notes::falling_latest_offset_findings(facts).unwrap_or_default());
 
-    findings.extend(service_outage_findings(facts, writes, &[]));
-    findings.extend(service_outage_findings(facts, reads, writes.outages));
-    for service in [writes, reads] {
-        findings.extend(unnamed_timeout_findings(facts, service, &findings));
-    }
-    findings.extend(outlook_finding(facts, delays));
+    findings.extend(
+        delays
+            .into_iter()
+            .filter_map(|it| longest_outage_finding(facts, it)),
+    );
+    findings.extend(outage_ahead_finding(
+        writes.availability,
+        reads.availability,
+    ));
 
     let markers = facts.run.rejected_markers();
     findings.extend(markers.map(NoteFinding::MarkerRejected).map(Finding::Note));
     findings.extend(failed_send_findings(facts, writes.outages));
-    findings.extend(notes::controller_down_finding(facts, &findings));
+    findings.extend(notes::controller_down_finding(facts));
     findings.extend(notes::unfinished_step_findings(facts));
     findings.extend(wait_findings(facts, writes, reads));
-    findings.extend(
-        repair::find(facts, delays).map(|it| Finding::Outage(OutageFinding::MustRecover(it))),
-    );
 
-    findings.extend(leader_lost_contact_findings(facts).unwrap_or_default());
-    let kept = kept_acknowledging_findings(facts, &|record| record.lost.is_none());
-    findings.extend(kept.into_iter().map(Finding::Loss));
+    findings.extend(kept_acknowledging_findings(facts));
     findings.extend(endangered_records_findings(facts));
     findings.extend(notes::unenforced_min_isr_finding(facts));
     findings
@@ -164,50 +148,15 @@ fn no_loss_finding(facts: Facts<'_>, data: &Data, uneventful: bool) -> Option<Fi
     Some(Finding::Outcome(finding))
 }
 
-/// Reports the longest outage and others of a second or more, each with its causes. Skips an outage
-/// that overlapping outages in `reported` already explain, so that a failure that stops both writes
-/// and reads is reported once.
-fn service_outage_findings(
-    facts: Facts<'_>,
-    service: &ServiceDelays<'_>,
-    reported: &[ServiceOutage],
-) -> Vec<Finding> {
-    let mut outages: Vec<&ServiceOutage> = service.outages.iter().collect();
-    outages.sort_by_cached_key(|outage| std::cmp::Reverse(outage.length()));
-
-    let mut findings = Vec::new();
-    for (rank, outage) in outages.into_iter().take(MAX_LISTED_OUTAGES).enumerate() {
-        let is_longest = rank == 0;
-        let is_minor = !is_longest && outage.length() < LONG_WAIT;
-        if is_minor || is_explained_by(outage, reported) {
-            continue;
-        }
-
-        findings.push(Finding::Outage(OutageFinding::Outage {
-            part: service.kind.into(),
-            period: outage.period,
-            is_idle: outage.is_idle,
-            is_longest,
-            only_acks_all: service.kind == Service::Writes
-                && facts.has_weaker_ack_during(outage.period),
-        }));
-        findings.extend(cause_findings(superseded_cause(facts, outage).as_slice()));
-        findings.extend(cause_findings(&outage.causes));
-    }
-    findings
-}
-
-/// Whether each cause of `outage` is also a cause of one of the `others` that overlaps it.
-fn is_explained_by(outage: &ServiceOutage, others: &[ServiceOutage]) -> bool {
-    let known = others
-        .iter()
-        .filter(|other| other.period.overlap(outage.period) > Millis(0))
-        .flat_map(|other| &other.causes);
-    outage.causes.iter().all(|own| {
-        known.clone().any(|other| {
-            other.cause == own.cause && (own.timeout.is_none() || other.timeout == own.timeout)
-        })
-    })
+fn longest_outage_finding(facts: Facts<'_>, service: &ServiceDelays<'_>) -> Option<Finding> {
+    let outage = service.longest_outage()?;
+    Some(Finding::Outage(OutageFinding::Outage {
+        part: service.kind.into(),
+        period: outage.period,
+        is_idle: outage.is_idle,
+        only_acks_all: service.kind == Service::Writes
+            && facts.has_weaker_ack_during(outage.period),
+    }))
 }
 
 /// Reports the longest waits of an initial record, for an ack and for the consumer. Ignores short
@@ -218,9 +167,6 @@ fn wait_findings(
     reads: &ServiceDelays<'_>,
 ) -> Vec<Finding> {
     let mut findings: Vec<_> = initial_records::wait_finding(facts).into_iter().collect();
-    if let [Finding::Outage(OutageFinding::InitialHidden { period, .. })] = findings[..] {
-        findings.extend(cause_findings(&causes_during(facts, reads.periods, period)));
-    }
 
     let ack = longest_wait_outside_outages(&writes.waits, &[writes.outages]);
     if let Some(ack) = ack {
@@ -245,15 +191,5 @@ fn describe_wait(facts: Facts<'_>, of: &ServiceDelays<'_>, wait: RecordWait<'_>)
     if wait.is_due_to_no_batching(facts) {
         findings.push(Finding::Outage(OutageFinding::Unbatched));
     }
-    findings.extend(cause_findings(&wait.causes(facts, of.periods)));
     findings
-}
-
-/// One finding per cause, in time order.
-fn cause_findings(causes: &[WaitCause]) -> impl Iterator<Item = Finding> + use<> {
-    let mut causes = causes.to_vec();
-    causes.sort_by_cached_key(WaitCause::start);
-    causes
-        .into_iter()
-        .map(|it| Finding::Outage(OutageFinding::Because(it)))
 }

@@ -13,7 +13,7 @@ use highwater_core::sim::RecordVerdict;
 use highwater_core::sim::impact::{Blocker, Delivery, Write};
 
 use super::Misdirection;
-use crate::cause::explain;
+use crate::cause::{Phase, refine, send_reason};
 use crate::facts::{Facts, NOTICEABLE};
 use crate::finding::{
     Expiry, FailureFinding, Finding, IsrShortfall, OutageFinding, Records, SendLimit,
@@ -200,12 +200,8 @@ pub fn failed_send_findings(facts: Facts<'_>, outages: &[ServiceOutage]) -> Vec<
 }
 
 /// Gives the errors of the failed sends in one sentence. Before that, it describes the largest group
-/// if none of the `outages` of writes explains it. `said` are the findings that precede these.
-pub fn main_failure_findings(
-    facts: Facts<'_>,
-    outages: &[ServiceOutage],
-    said: &[Finding],
-) -> Vec<Finding> {
+/// if none of the `outages` of writes explains it.
+pub fn main_failure_findings(facts: Facts<'_>, outages: &[ServiceOutage]) -> Vec<Finding> {
     let mut groups = group_failures(facts);
     groups.sort_by_cached_key(|group| Reverse(group.0.len()));
 
@@ -218,7 +214,7 @@ pub fn main_failure_findings(
     let mut timeouts = Vec::new();
     let failures = groups.iter().flat_map(|group| &group.0);
     for timeout in failures.filter_map(|it| it.timeout) {
-        if !timeouts.contains(&timeout) && said.iter().all(|it| it.timeout() != Some(timeout)) {
+        if !timeouts.contains(&timeout) {
             timeouts.push(timeout);
         }
     }
@@ -384,5 +380,7 @@ fn explain_wait(facts: Facts<'_>, outages: &[ServiceOutage], write: &Write) -> O
     if is_brief || is_reported {
         return None;
     }
-    explain(facts, &hold.into()).map(|it| Finding::Outage(OutageFinding::Because(it)))
+    let phases = Phase::all(facts, &refine(facts, vec![hold.into()], send_reason));
+    let longest = phases.into_iter().max_by_key(|it| it.period.length())?;
+    Some(Finding::Outage(OutageFinding::Because(longest)))
 }

@@ -1,15 +1,13 @@
 //! Distinguishes planned leader changes from those that a failure forced.
 
-use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis};
-use highwater_core::kafka::message::Node;
+use highwater_core::kafka::ids::BrokerId;
 use highwater_core::sim::RecordVerdict;
 use highwater_core::sim::impact::{Blocker, Outage};
 
 use super::ack::Ack;
 use crate::facts::{Facts, NOTICEABLE};
-use crate::finding::{Finding, LossFinding, NoteFinding, OutageFinding};
-use crate::index::{ClusterStatus, Election, ElectionKind, PartitionChange, ReplicaRole};
-use crate::timeout::Timeout;
+use crate::finding::{Finding, LossFinding, NoteFinding};
+use crate::index::{ClusterStatus, Election, PartitionChange, ReplicaRole};
 
 /// Whether the outage was only a wait, shorter than [`NOTICEABLE`], for the new leader to learn of
 /// its election.
@@ -39,60 +37,21 @@ pub fn is_handover(facts: Facts<'_>, outage: &Outage) -> bool {
         && is_brief_leader_change(outage)
 }
 
-/// Reports the first leader that was replaced on session expiry while still serving clients, so the
-/// outage was brief. A second finding lists any ISR members that were cut off from this leader.
-pub fn leader_lost_contact_findings(facts: Facts<'_>) -> Option<Vec<Finding>> {
-    let brief = facts
-        .impact
-        .outages
-        .iter()
-        .filter(|outage| is_brief_leader_change(outage));
-    let mut changes = brief.flat_map(|outage| changes_at_start(facts, outage));
-    let (broker, at) = changes.find_map(|it| {
-        let expired = it.expired_session()?;
-        (it.before.leader == Some(expired)).then_some((expired, it.at))
-    })?;
-
-    let status = facts.index.at(at);
-    let followers = facts
-        .partition_at(at.since(Millis(1)))
-        .isr
-        .iter()
-        .filter(|id| *id != broker);
-    let cut_off: BrokerSet = followers
-        .filter(|id| status.is_cut(Node::Broker(*id), Node::Broker(broker)))
-        .collect();
-
-    let mut findings = vec![Finding::Outage(OutageFinding::LeaderLostContact {
-        broker,
-        at,
-        timeout: Timeout::session_timeout(facts.settings()),
-    })];
-    if !cut_off.is_empty() {
-        findings.push(Finding::Outage(OutageFinding::CutOffFromFollowers(cut_off)));
-    }
-    Some(findings)
-}
-
-/// Reports the `wanted` records that each fenced or replaced leader acknowledged.
-pub fn kept_acknowledging_findings(
-    facts: Facts<'_>,
-    wanted: &dyn Fn(&RecordVerdict) -> bool,
-) -> Vec<LossFinding> {
-    let mut findings = Vec::new();
-    for broker in facts.run.scenario.all_replicas() {
+/// Reports the records that each fenced or replaced leader acknowledged, and that were not lost.
+pub fn kept_acknowledging_findings(facts: Facts<'_>) -> Vec<Finding> {
+    let finding = |broker| {
         let records = facts
-            .records(&|record| was_acked_by_stale_leader(facts, record, broker) && wanted(record));
-        findings.extend(records.map(|records| LossFinding::KeptAcknowledging { broker, records }));
-    }
-    findings
+            .records(&|it| it.lost.is_none() && was_acked_by_stale_leader(facts, it, broker))?;
+        Some(Finding::Loss(LossFinding::KeptAcknowledging {
+            broker,
+            records,
+        }))
+    };
+    let replicas = facts.run.scenario.all_replicas().into_iter();
+    replicas.filter_map(finding).collect()
 }
 
-pub fn was_acked_by_stale_leader(
-    facts: Facts<'_>,
-    record: &RecordVerdict,
-    broker: BrokerId,
-) -> bool {
+fn was_acked_by_stale_leader(facts: Facts<'_>, record: &RecordVerdict, broker: BrokerId) -> bool {
     let Some(ack) = Ack::of(facts, record) else {
         return false;
     };
@@ -125,15 +84,4 @@ pub fn handover_finding(facts: Facts<'_>) -> Option<Finding> {
             time,
         }),
     })
-}
-
-/// Reports the first fallback to the last known leader, with its time.
-pub fn last_known_leader_election(facts: Facts<'_>) -> Option<(Millis, Finding)> {
-    let mut elections = facts.index.elections();
-    let election = elections.find(|it| it.kind == ElectionKind::LastKnownLeader)?;
-    let finding = Finding::Loss(LossFinding::ElectedLastKnownLeader {
-        broker: election.winner,
-        is_unclean_off: election.had_unclean_off(facts.run),
-    });
-    Some((election.at, finding))
 }

@@ -1,220 +1,197 @@
-//! Explains how records were lost. Every lost record gets exactly one [`LossCause`].
+//! Explains how records were lost. Every lost record belongs to exactly one [`Loss`].
 //!
 //! Initial records are those that the log had before the script's first step.
 
 mod endangered;
 mod holdings;
 mod takeover;
-mod uncommitted;
 
-use std::cmp::Reverse;
+use std::ops::Range;
 
-use highwater_core::kafka::event::{Event, EventKind, Incident, Stop};
-use highwater_core::kafka::ids::{BrokerId, EventId, Millis, SendId};
+use highwater_core::kafka::event::{Event, EventKind};
+use highwater_core::kafka::ids::{BrokerId, EventId, Offset, SendId};
 use highwater_core::kafka::map::Map;
 use highwater_core::kafka::settings::Acks;
 use highwater_core::sim::RecordVerdict;
 
 use super::Misdirection;
 use super::ack::Ack;
-use super::leader_changes::{kept_acknowledging_findings, was_acked_by_stale_leader};
+use crate::cause::Exclusion;
 use crate::facts::Facts;
-use crate::finding::{CommitObstacle, Finding, LossFinding, Records, Succession};
-use crate::index::ElectionKind;
+use crate::finding::Records;
 use crate::interval::Period;
-use crate::losses::{self, LossCauses, UnnamedLoss};
-use crate::start_gap::StartGap;
+use crate::losses::{Losses, UnnamedLoss};
 pub use endangered::endangered_records_findings;
 use holdings::Holdings;
 use takeover::Takeover;
 
-/// Why a record was lost. Records with equal causes share their findings.
-#[derive(Clone, Copy, PartialEq)]
-enum LossCause {
-    /// The record was acknowledged without an append.
+/// Records that were lost for one reason, at once or one after another.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Loss {
+    pub what: Lost,
+    pub cause: LossCause,
+    /// The `acks` with which the producer took the records for written. `None` if it did not.
+    pub acks: Option<Acks>,
+    /// `None` if the records were doomed when they were sent, or the script did not send them.
+    pub written: Option<Written>,
+    /// A broker that had these of the records, but did not win the election.
+    pub passed_over: Option<(Exclusion, Records)>,
+    /// The election or the damage that lost the records.
+    pub decided: EventId,
+    /// From the first record's ack or send until the last record's loss.
+    pub period: Period,
+    /// The event that proved the loss of the first record.
+    proved: EventId,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Lost {
+    Records(Records),
+    /// Initial records, which have no names.
+    Offsets(Range<Offset>),
+    /// The marker that ended a transaction.
+    Marker,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum LossCause {
+    /// The leader took the records for a retry, and acknowledged them without an append.
     MistakenForRetry,
-    /// The record was sent with `acks=0`, and never appended.
-    NotAppended(Option<Misdirection>),
-    /// The record was sent with `acks=0` to this unresponsive broker, which never appended it.
+    /// The records were sent with `acks=0`, and never appended.
+    NotAppended,
+    /// The records were sent with `acks=0`, and rejected by a broker that was not the leader.
+    Misdirected,
+    /// The records were sent with `acks=0` to this unresponsive broker, which never appended them.
     SentToSilentBroker(BrokerId),
-    /// Only this replaced leader appended the record, and acknowledged it without a commit.
-    StaleAck(BrokerId),
-    /// Only this replaced leader appended the record, and acknowledged it as usual.
-    StaleCommit(BrokerId),
-    /// Only this replaced leader appended the record.
-    StaleAppend(BrokerId),
-    /// The record was acknowledged with `acks=1`, and never committed.
-    EarlyAck {
-        crashed: bool,
-        successor: Option<Takeover>,
-    },
-    /// The record was never committed, and this next leader did not have it.
-    Uncommitted(Takeover),
-    /// The new leader lacked a committed record.
-    Takeover(Takeover),
-    /// No leader has taken over since the record went missing.
+    /// Only this broker appended the records, after it had been replaced as leader.
+    StaleLeader(BrokerId),
+    /// This broker took over without the records.
+    NewLeaderLacks(BrokerId, MissingBecause),
+    /// Lost disks and power failures destroyed every copy, so no election is to blame.
+    NoCopyLeft,
+    /// The partition has no working leader, and no replica that can be elected has the records.
     NoElectableCopy,
 }
 
-/// Explains the loss of the sorted records `lost` and of any initial records. The result is empty
-/// only if there are none of either.
-pub fn explain_losses(facts: Facts<'_>, lost: &[u64]) -> Vec<LossFinding> {
-    let losses = Losses::new(facts, lost);
-    let mut groups = losses.group_by_cause(lost);
-    // The largest loss comes first, because a page may show no other cause.
-    groups.sort_by_cached_key(|group| Reverse(group.records.len()));
-    let first_takeover = groups.iter().find_map(|group| match group.cause {
-        LossCause::Takeover(takeover) => Some((takeover, &group.records)),
-        _ => None,
-    });
+/// Why a new leader lacks records.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum MissingBecause {
+    /// It never had them. It may have been `in_sync` nevertheless.
+    NotFetched {
+        in_sync: bool,
+    },
+    PowerLoss,
+    DiskWiped,
+    /// It truncated its log to its own, stale HW in this event.
+    TruncatedToHw(EventId),
+    /// It joined the ISR without them, because a new leader's HW was stale (KAFKA-7128).
+    JoinedAtStaleHw,
+}
 
-    // The findings of a takeover cover the initial records too.
-    let mut causes = match first_takeover {
-        Some(_) => Vec::new(),
-        None => losses.explain_initial_loss(),
-    };
-    for finding in groups.iter().flat_map(|group| losses.describe(group)) {
-        if !causes.contains(&finding) {
-            causes.push(finding);
+/// How the records of a later loss were written.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Written {
+    /// The ack of the first record, or its send if it got none.
+    pub event: EventId,
+    /// The leader, if one acknowledged them all.
+    pub leader: Option<BrokerId>,
+    /// The sizes of the smallest and the largest ISR at their acks.
+    pub in_sync: [usize; 2],
+    /// The next leader, if none of the records ever reached it.
+    pub never_on: Option<BrokerId>,
+}
+
+impl Loss {
+    pub fn count(&self) -> u64 {
+        match &self.what {
+            Lost::Records(records) => records.len() as u64,
+            Lost::Offsets(offsets) => offsets.end.since(offsets.start),
+            Lost::Marker => 1,
         }
     }
 
-    // A short answer has room for two causes, and must not blame Kafka for the script's own state.
-    let lost_initial = &facts.verdict.lost_initial;
-    let gap = StartGap::find_all(&facts.run.scenario)
-        .into_iter()
-        .find(|gap| {
-            lost_initial
-                .iter()
-                .any(|lost| lost.start < gap.offsets.end && gap.offsets.start < lost.end)
-        });
-    if let Some(gap) = gap {
-        causes.insert(causes.len().min(1), LossFinding::StartedWithout(gap));
+    /// Drops the records that are not lost before `event`. Returns whether anything is.
+    pub(crate) fn keep_lost_before(&mut self, losses: &Losses, event: EventId) -> bool {
+        if let Lost::Records(records) = &mut self.what {
+            records.retain(|record| losses.event_of(*record) < Some(event));
+        }
+        self.proved < event
     }
-
-    // These come last, so that the short answer first has a cause for each record.
-    causes.extend(kept_acknowledging_findings(facts, &|record| {
-        record.lost.is_some()
-            && !matches!(
-                losses.cause_of(record),
-                LossCause::StaleAck(_) | LossCause::StaleCommit(_)
-            )
-    }));
-    if let Some((takeover, records)) = first_takeover {
-        causes.extend(takeover.passed_over(facts, &losses.holdings, records));
-    } else {
-        let passed_over = |group: &LossGroup| {
-            let next = group.successor()?;
-            next.passed_over(facts, &losses.holdings, &group.records)
-        };
-        let unclean = groups.iter().find_map(LossGroup::unclean_election);
-        causes.extend(unclean.or_else(|| groups.iter().find_map(passed_over)));
-    }
-    causes
 }
 
-/// Explains the run's losses one by one, in the order in which they were complete.
-pub fn explain_each_loss(facts: Facts<'_>, all: &losses::Losses) -> Vec<LossCauses> {
-    let lost: Vec<u64> = all.records.iter().map(|(_, record)| *record).collect();
-    if lost.is_empty() && all.unnamed.is_empty() {
+/// Explains all that a run has lost.
+pub fn explain_losses(facts: Facts<'_>, losses: &Losses) -> Vec<Loss> {
+    let lost: Vec<u64> = losses.records.iter().map(|(_, record)| *record).collect();
+    if lost.is_empty() && losses.unnamed.is_empty() {
         return Vec::new();
     }
 
-    let losses = Losses::new(facts, &lost);
-    let mut explained = Vec::new();
-    for group in losses.group_by_cause(&lost) {
-        // An election loses its records at once. A producer that writes to the wrong place loses
-        // one after another, which counts as one loss for as long as it goes on.
-        let is_gradual = !matches!(
-            group.cause,
-            LossCause::EarlyAck { .. }
-                | LossCause::Uncommitted(_)
-                | LossCause::Takeover(_)
-                | LossCause::NoElectableCopy
-        );
-        let is_same_loss =
-            |a: &u64, b: &u64| all.event_of(*a) == all.event_of(*b) || (is_gradual && a + 1 == *b);
-        for records in group.records.chunk_by(is_same_loss) {
-            let events = records.iter().filter_map(|record| all.event_of(*record));
-            let part = LossGroup {
-                cause: group.cause,
-                records: records.to_vec(),
-            };
-            explained.push(LossCauses {
-                began: events.clone().min().unwrap_or_default(),
-                ended: events.max().unwrap_or_default(),
-                findings: losses.describe(&part),
-            });
-        }
-    }
-
-    explained.extend(all.unnamed.iter().map(|&(event, loss)| LossCauses {
-        began: event,
-        ended: event,
-        findings: match loss {
-            UnnamedLoss::Offsets(..) => losses.explain_initial_loss(),
-            UnnamedLoss::Marker { .. } => Vec::new(),
-        },
-    }));
-    explained.sort_by_cached_key(|loss| loss.ended);
-    explained
+    let evidence = Evidence {
+        facts,
+        losses,
+        holdings: Holdings::trace(&facts.run.events, &lost),
+        takeovers: Takeover::all(facts),
+        misdirections: Misdirection::of_sends(facts),
+        silent_receivers: silent_receivers(facts),
+    };
+    let unnamed = losses.unnamed.iter();
+    let unnamed = unnamed.map(|&(event, loss)| evidence.explain_unnamed(event, loss));
+    let named = evidence.groups().into_iter();
+    unnamed
+        .chain(named.map(|it| evidence.explain(it)))
+        .collect()
 }
 
-/// Records that were lost for the same reason.
-struct LossGroup {
-    cause: LossCause,
+/// Where a record went missing. Records with the same origin share a [`Loss`].
+#[derive(Clone, Copy, PartialEq)]
+enum Origin {
+    /// No leader ever had the record.
+    Send(LossCause),
+    /// This broker appended it after the election in this event had replaced it.
+    StaleLeader(BrokerId, EventId),
+    Takeover(Takeover),
+    /// No leader has taken over. The event is the damage that destroyed the last copy, if any did.
+    Vacancy(Option<EventId>),
+}
+
+struct Group {
+    origin: Origin,
+    acks: Option<Acks>,
     records: Records,
 }
 
-impl LossGroup {
-    /// The takeover that dropped the records, if they were uncommitted.
-    fn successor(&self) -> Option<Takeover> {
-        match self.cause {
-            LossCause::Uncommitted(next) => Some(next),
-            LossCause::EarlyAck { successor, .. } => successor,
-            _ => None,
-        }
-    }
-
-    /// The unclean election that dropped uncommitted records. It is only their second cause, because
-    /// a clean election may drop them too.
-    fn unclean_election(&self) -> Option<LossFinding> {
-        let next = self.successor()?;
-        next.is(ElectionKind::Unclean)
-            .then_some(LossFinding::ElectedUncleanly(next.leader))
-    }
-}
-
 /// The parts of a run that can explain a loss.
-struct Losses<'a> {
+struct Evidence<'a> {
     facts: Facts<'a>,
+    losses: &'a Losses,
     holdings: Holdings,
     takeovers: Vec<Takeover>,
     misdirections: Map<SendId, Misdirection>,
     silent_receivers: Map<SendId, BrokerId>,
-    crashes: Vec<(BrokerId, EventId)>,
 }
 
-impl<'a> Losses<'a> {
-    fn new(facts: Facts<'a>, lost: &[u64]) -> Losses<'a> {
-        Losses {
-            facts,
-            holdings: Holdings::trace(&facts.run.events, lost),
-            takeovers: Takeover::all(facts),
-            misdirections: Misdirection::of_sends(facts),
-            silent_receivers: silent_receivers(facts),
-            crashes: facts.run.events.iter().filter_map(crash).collect(),
-        }
-    }
+impl Evidence<'_> {
+    fn groups(&self) -> Vec<Group> {
+        let mut groups: Vec<Group> = Vec::new();
+        for &(proved, number) in &self.losses.records {
+            let record = self.facts.record(number);
+            let origin = self.origin_of(record, proved);
+            let acks = match Ack::of(self.facts, record) {
+                Some(ack) => Some(ack.acks),
+                None => self.facts.is_unconfirmed(record).then_some(Acks::None),
+            };
 
-    fn group_by_cause(&self, lost: &[u64]) -> Vec<LossGroup> {
-        let mut groups: Vec<LossGroup> = Vec::new();
-        for &number in lost {
-            let cause = self.cause_of(self.facts.record(number));
-            match groups.iter_mut().find(|group| group.cause == cause) {
+            // A producer that writes to the wrong place causes one loss for as long as that goes on.
+            let is_alike = |group: &&mut Group| {
+                let goes_on = group.records.last() == Some(&(number - 1));
+                (group.origin, group.acks) == (origin, acks)
+                    && (goes_on || !matches!(origin, Origin::Send(_)))
+            };
+            match groups.iter_mut().find(is_alike) {
                 Some(group) => group.records.push(number),
-                None => groups.push(LossGroup {
-                    cause,
+                None => groups.push(Group {
+                    origin,
+                    acks,
                     records: vec![number],
                 }),
             }
@@ -222,61 +199,44 @@ impl<'a> Losses<'a> {
         groups
     }
 
-    fn cause_of(&self, record: &RecordVerdict) -> LossCause {
+    fn origin_of(&self, record: &RecordVerdict, proved: EventId) -> Origin {
         let Some(append) = record.appended.last() else {
-            return match record.acknowledged {
+            return Origin::Send(match record.acknowledged {
                 Some(_) => LossCause::MistakenForRetry,
                 None if let Some(broker) = self.silent_receivers.get(&record.send) => {
                     LossCause::SentToSilentBroker(*broker)
                 }
-                None => LossCause::NotAppended(self.misdirections.get(&record.send).copied()),
-            };
+                None if self.misdirections.contains_key(&record.send) => LossCause::Misdirected,
+                None => LossCause::NotAppended,
+            });
         };
 
-        let is_committed = record.committed.is_some();
-        let early_ack =
-            Ack::of(self.facts, record).filter(|ack| ack.acks == Acks::Leader && !is_committed);
-        if let Some(ack) = early_ack
-            && was_replaced(self.facts, ack.broker, ack.sent.event)
-        {
-            return LossCause::StaleAck(ack.broker);
-        }
         let Some(last_held) = self.last_held_by_leader(record) else {
-            return if was_acked_by_stale_leader(self.facts, record, append.broker) {
-                LossCause::StaleCommit(append.broker)
-            } else {
-                LossCause::StaleAppend(append.broker)
-            };
+            let mut elections = self.facts.index.elections();
+            let replacement = elections
+                .rfind(|it| it.event < append.since.event && it.predecessor == Some(append.broker));
+            return Origin::StaleLeader(append.broker, replacement.map_or(proved, |it| it.event));
         };
 
-        let mut takeovers = self.takeovers.iter().copied();
-        let successor = takeovers.find(|next| next.event > last_held);
-        match (successor, early_ack) {
-            (Some(next), _) if is_committed => LossCause::Takeover(next),
-            (_, Some(ack)) => {
-                // A crash lost nothing if another broker had been elected, or took over with the record.
-                let next = self
-                    .takeovers
-                    .iter()
-                    .find(|next| next.event > ack.sent.event);
-                let replaced = self.facts.index.elections().find(|election| {
-                    election.event > ack.sent.event && election.winner != ack.broker
-                });
-                let ends = next
-                    .map(|it| it.event)
-                    .into_iter()
-                    .chain(replaced.map(|it| it.event));
-                let until_loss = ack.sent.event..ends.min().unwrap_or(EventId(u32::MAX));
-                let crashed = next.copied() == successor
-                    && self
-                        .crashes
-                        .iter()
-                        .any(|(broker, crash)| *broker == ack.broker && until_loss.contains(crash));
-                LossCause::EarlyAck { crashed, successor }
-            }
-            (Some(next), None) => LossCause::Uncommitted(next),
-            (None, None) => LossCause::NoElectableCopy,
-        }
+        let successor = self.takeovers.iter().find(|next| next.event > last_held);
+        let vacancy = || Origin::Vacancy(self.fatal_damage(record, proved));
+        successor.map_or_else(vacancy, |next| Origin::Takeover(*next))
+    }
+
+    /// The event that destroyed the last copy of `record`, by the time of the `proof` of its loss.
+    fn fatal_damage(&self, record: &RecordVerdict, proof: EventId) -> Option<EventId> {
+        // A fetch response in transit can still bring the record to a follower.
+        let mut copies = self.holdings.of(record.record);
+        let is_last_copy = copies.all(|it| it.during.start <= proof);
+        let (events, offset) = self.since_append(record, proof).filter(|_| is_last_copy)?;
+        takeover::last_copy_destroyed(self.facts, events, offset)
+    }
+
+    /// The events from the last append of `record` before `end`, and its offset.
+    fn since_append(&self, record: &RecordVerdict, end: EventId) -> Option<(&[Event], Offset)> {
+        let append = record.appended.iter().rfind(|it| it.since.event <= end)?;
+        let events = &self.facts.run.events[append.since.event.0 as usize..=end.0 as usize];
+        Some((events, append.offset))
     }
 
     /// The last event in which a leader that had not been replaced appended the record, or took
@@ -295,126 +255,133 @@ impl<'a> Losses<'a> {
         appended.max(takeover.map(|takeover| takeover.event))
     }
 
-    /// Returns at least one finding.
-    fn describe(&self, group: &LossGroup) -> Vec<LossFinding> {
-        let records = group.records.clone();
-        let first = self.facts.record(records[0]);
-        let finding = match group.cause {
-            LossCause::MistakenForRetry => LossFinding::MistakenForRetry(records),
-            LossCause::NotAppended(Some(why)) => LossFinding::UnconfirmedRejected(records, why),
-            LossCause::NotAppended(None) => LossFinding::UnconfirmedNotAppended {
-                records,
-                at: first.sent.at,
-            },
-            LossCause::SentToSilentBroker(broker) => {
-                LossFinding::SentToSilentBroker { broker, records }
-            }
-            LossCause::StaleAck(broker) => LossFinding::StaleLeaderAck { broker, records },
-            LossCause::StaleCommit(broker) => LossFinding::KeptAcknowledging { broker, records },
-            LossCause::StaleAppend(broker) => LossFinding::StaleLeaderAppend { broker, records },
-            LossCause::EarlyAck { crashed, successor } => LossFinding::EarlyAck {
-                records,
-                crashed,
-                successor: successor
-                    .filter(|next| !next.is(ElectionKind::Unclean))
-                    .map(|next| (next.leader, next.succession(self.facts)))
-                    .filter(|(_, how)| !crashed || *how != Succession::Failover),
-                hold: self.obstacle(group, successor),
-            },
-            LossCause::Uncommitted(next) => LossFinding::Uncommitted {
-                is_unconfirmed: records
-                    .iter()
-                    .all(|record| self.facts.is_unconfirmed(self.facts.record(*record))),
-                records,
-                successor: Some((next.leader, next.succession(self.facts)))
-                    .filter(|(_, how)| *how != Succession::Failover),
-                hold: self.obstacle(group, Some(next)),
-            },
-            LossCause::NoElectableCopy if let Some(found) = self.destruction(first) => found,
-            LossCause::NoElectableCopy => LossFinding::NoElectableCopy {
-                records,
-                wiped: self.wiped_holder(first.record),
-                hold: self.obstacle(group, None),
-            },
-            LossCause::Takeover(takeover) => {
-                let append = first
-                    .appended
-                    .iter()
-                    .rfind(|append| append.since.event < takeover.event)
-                    .expect("a leader had the record before the takeover that lost it");
-                return takeover.explain(self.facts, append.since.event, append.offset, records);
-            }
-        };
-        vec![finding]
-    }
-
-    /// Why the group's records stayed uncommitted until `next` took over, or the run ended.
-    fn obstacle(&self, group: &LossGroup, next: Option<Takeover>) -> Option<CommitObstacle> {
-        let Facts { run, index, .. } = self.facts;
-        let first = self.facts.record(group.records[0]);
-        let since = self.last_held_by_leader(first)?;
-        let (end, successor) = match next {
-            Some(next) => (next.event.0 as usize, next.leader),
-            None if first.committed.is_some() => return None,
-            None => (run.events.len(), index.last().partition.isr.iter().next()?),
-        };
-        let events = &run.events[since.0 as usize..end];
-        uncommitted::obstacle(index, events, &self.holdings, &group.records, successor)
-    }
-
-    /// The damage that had destroyed every copy of `record` when it was lost.
-    fn destruction(&self, record: &RecordVerdict) -> Option<LossFinding> {
-        let append = record.appended.last()?;
-        let events = self.facts.events_until(record.lost?.at);
-
-        // A fetch response in transit can still bring the record to a follower.
-        let loss = events.last()?.id;
-        if self
-            .holdings
-            .of(record.record)
-            .any(|it| it.during.start > loss)
-        {
-            return None;
-        }
-        takeover::without_any_copy(
-            self.facts,
-            events.get(append.since.event.0 as usize..)?,
-            append.offset,
-        )
-    }
-
-    /// The last broker that lost the record with its disk.
-    fn wiped_holder(&self, record: u64) -> Option<BrokerId> {
-        self.facts
-            .run
-            .events
+    fn explain(&self, group: Group) -> Loss {
+        let facts = self.facts;
+        let first = facts.record(group.records[0]);
+        let proofs = group
+            .records
             .iter()
-            .rev()
-            .find_map(|event| match event.kind {
-                EventKind::Incident {
-                    broker,
-                    what: Incident::DiskWiped,
-                } if self.holdings.holders(record, event.id).contains(broker) => Some(broker),
-                _ => None,
-            })
+            .filter_map(|it| self.losses.event_of(*it));
+        let proved = proofs.clone().min().unwrap_or_default();
+
+        let (cause, decided) = match group.origin {
+            Origin::Send(cause) => (cause, proved),
+            Origin::StaleLeader(broker, election) => (LossCause::StaleLeader(broker), election),
+            Origin::Takeover(next) => {
+                let (events, offset) = self.since_append(first, next.event).unwrap_or_default();
+                let mut copies = self.holdings.of(first.record);
+                let had_it = copies.any(|it| it.broker == next.leader);
+                next.explain(facts, events, offset, had_it)
+            }
+            Origin::Vacancy(Some(damage)) => (LossCause::NoCopyLeft, damage),
+            Origin::Vacancy(None) => {
+                // A record without an ack has no proof but its append, which precedes the vacancy.
+                let mut changes = facts.index.partition_changes().iter();
+                let vacancy = changes.rfind(|it| it.changes_leader()).map(|it| it.event);
+                let last = proofs.clone().chain(vacancy).max();
+                (LossCause::NoElectableCopy, last.unwrap_or(proved))
+            }
+        };
+
+        let passed_over = match (group.origin, cause) {
+            (Origin::Takeover(next), LossCause::NewLeaderLacks(..)) => {
+                next.passed_over(facts, &self.holdings, &group.records)
+            }
+            _ => None,
+        };
+        let written = Some(self.written(&group.records, cause)).filter(|it| {
+            it.event < decided && matches!(group.origin, Origin::Takeover(_) | Origin::Vacancy(_))
+        });
+        let began = written.map_or(decided, |it| it.event);
+        let ended = match group.origin {
+            Origin::Send(_) | Origin::StaleLeader(..) => proofs.max().unwrap_or(decided),
+            Origin::Takeover(_) | Origin::Vacancy(_) => decided,
+        };
+
+        Loss {
+            what: Lost::Records(group.records),
+            cause,
+            acks: group.acks,
+            written,
+            passed_over,
+            decided,
+            period: Period::new(facts.event(began).at, facts.event(ended).at),
+            proved,
+        }
     }
 
-    /// Returns at least one finding if initial records were lost.
-    fn explain_initial_loss(&self) -> Vec<LossFinding> {
-        let Some(lost) = self.facts.verdict.lost_initial.first() else {
-            return Vec::new();
+    fn written(&self, records: &[u64], cause: LossCause) -> Written {
+        let facts = self.facts;
+        let acks = records
+            .iter()
+            .filter_map(|it| Ack::of(facts, facts.record(*it)));
+        let acks: Vec<Ack> = acks.collect();
+        let isr_size = |ack: &Ack| {
+            facts
+                .index
+                .status_after_events(ack.sent.event.0)
+                .leader_isr
+                .len()
         };
-        if let Some(takeover) = self.takeovers.iter().find(|next| next.leo <= lost.start) {
-            return takeover.explain(self.facts, EventId(0), lost.start, Vec::new());
-        }
+        let sizes = acks.iter().map(isr_size);
 
-        match self.facts.final_cluster().acting_leader() {
-            Some(leader) => vec![LossFinding::LeaderLacksInitial(leader.id)],
-            None => vec![LossFinding::NoElectableCopy {
-                records: Vec::new(),
-                wiped: None,
-                hold: None,
-            }],
+        let first_ack = acks.iter().map(|ack| ack.sent.event).min();
+        let leader = acks.first().map(|ack| ack.broker);
+        let mut copies = records.iter().flat_map(|it| self.holdings.of(*it));
+        let never_on = match cause {
+            LossCause::NewLeaderLacks(next, _) => {
+                copies.all(|it| it.broker != next).then_some(next)
+            }
+            _ => None,
+        };
+        Written {
+            never_on,
+            event: first_ack.unwrap_or(facts.record(records[0]).sent.event),
+            leader: leader.filter(|id| acks.iter().all(|ack| ack.broker == *id)),
+            in_sync: [sizes.clone().min(), sizes.max()].map(Option::unwrap_or_default),
+        }
+    }
+
+    fn explain_unnamed(&self, proved: EventId, loss: UnnamedLoss) -> Loss {
+        let facts = self.facts;
+        let (what, next, offset) = match loss {
+            UnnamedLoss::Offsets(start, end) => {
+                let shorter = self.takeovers.iter().find(|next| next.leo < end);
+                // The last leader can also have other records at those offsets.
+                let last = self.takeovers.last();
+                let last = last.filter(|_| facts.final_cluster().acting_leader().is_some());
+                (Lost::Offsets(start..end), shorter.or(last), start)
+            }
+            UnnamedLoss::Marker { .. } => {
+                let next = self.takeovers.iter().find(|next| next.event == proved);
+                (Lost::Marker, next, next.map_or(Offset(0), |it| it.leo))
+            }
+        };
+
+        let (cause, decided) = next.map_or((LossCause::NoElectableCopy, proved), |next| {
+            let mut replicas = facts.run.scenario.start.iter().flat_map(|it| &it.replicas);
+            let had_it = what != Lost::Marker
+                && replicas.any(|it| {
+                    it.broker == next.leader && it.batches().any(|batch| batch.end() > offset)
+                });
+            next.explain(
+                facts,
+                &facts.run.events[..=next.event.0 as usize],
+                offset,
+                had_it,
+            )
+        });
+        let at = facts.event(decided).at;
+        Loss {
+            what,
+            cause,
+            acks: None,
+            written: None,
+            passed_over: None,
+            decided,
+            // The list begins with the faults that kept the new leader from the records.
+            period: Period::new(Default::default(), at),
+            proved,
         }
     }
 }
@@ -431,15 +398,6 @@ fn silent_receivers(facts: Facts<'_>) -> Map<SendId, BrokerId> {
     facts.run.events.iter().filter_map(receiver).collect()
 }
 
-fn crash(event: &Event) -> Option<(BrokerId, EventId)> {
-    match event.kind {
-        EventKind::BrokerStopped { broker, how, .. } if how != Stop::Clean => {
-            Some((broker, event.id))
-        }
-        _ => None,
-    }
-}
-
 /// Whether the controller's latest leader was another broker than `broker` when `event` happened.
 /// That leader may have failed since.
 fn was_replaced(facts: Facts<'_>, broker: BrokerId, event: EventId) -> bool {
@@ -450,27 +408,4 @@ fn was_replaced(facts: Facts<'_>, broker: BrokerId, event: EventId) -> bool {
 
 pub fn has_lost_committed_records(facts: Facts<'_>) -> bool {
     !facts.verdict.lost_initial.is_empty() || facts.verdict.lost().any(|r| r.committed.is_some())
-}
-
-/// Reports the first ELR or unclean election of a new leader in `period`, provided that the run
-/// finished and lost no committed record.
-pub fn lossless_election(facts: Facts<'_>, period: Period) -> Option<(Millis, Finding)> {
-    if has_lost_committed_records(facts) || facts.run.cut_off {
-        return None;
-    }
-    facts.index.elections().find_map(|election| {
-        let broker = election.winner;
-        let at = election.at;
-        let finding = match election.kind {
-            _ if !(period.start..=period.end_or_forever()).contains(&at) => None,
-            // The previous leader's re-election needs neither ELR nor unclean election.
-            _ if election.predecessor == Some(broker) => None,
-            // The controller can elect a broker whose failure it has yet to notice.
-            _ if facts.index.at(at).is_away(broker) => None,
-            ElectionKind::FromElr => Some(LossFinding::ElectedFromElr(broker)),
-            ElectionKind::Unclean => Some(LossFinding::ElectedUncleanly(broker)),
-            ElectionKind::Handover | ElectionKind::FromIsr | ElectionKind::LastKnownLeader => None,
-        };
-        Some((at, Finding::Loss(finding?)))
-    })
 }

@@ -207,15 +207,11 @@ pub fn unenforced_min_isr_finding(facts: Facts<'_>) -> Option<Finding> {
         .then_some(Finding::Outage(OutageFinding::MinIsrUnenforced))
 }
 
-/// Reports a controller that is down when the run ends, unless a finding that was `said` does.
-pub fn controller_down_finding(facts: Facts<'_>, said: &[Finding]) -> Option<Finding> {
-    let is_unsaid =
-        facts.index.last().controller_down && !said.iter().any(Finding::is_lack_of_controller);
-    is_unsaid.then(|| {
-        Finding::Note(NoteFinding::ControllerDown {
-            quorum: !facts.uses_zookeeper(),
-        })
-    })
+/// Reports a controller that is down when the run ends.
+pub fn controller_down_finding(facts: Facts<'_>) -> Option<Finding> {
+    let quorum = !facts.uses_zookeeper();
+    let note = Finding::Note(NoteFinding::ControllerDown { quorum });
+    facts.index.last().controller_down.then_some(note)
 }
 
 /// Reports the restarts and the reassignment that have not taken effect when the run ends, and the

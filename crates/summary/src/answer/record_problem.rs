@@ -8,14 +8,14 @@ use highwater_core::sim::RecordVerdict;
 use highwater_core::sim::impact::Write;
 
 use super::failures::expired_request_timeout;
-use super::{Data, differing_logs, loss};
+use super::{Data, differing_logs};
 
 use crate::cause::HangingTransaction;
 use crate::consumer_reset::ConsumerReset;
 use crate::facts::{Facts, is_missing};
-use crate::finding::{Finding, OutageFinding, OutcomeFinding, RecordFinding};
-use crate::interval::Period;
+use crate::finding::{Finding, LossFinding, OutcomeFinding, RecordFinding};
 use crate::logs::LogDifference;
+use crate::start_gap::StartGap;
 
 /// One kind of problem with records, such as a loss, duplication or reordering.
 pub struct RecordProblem {
@@ -75,7 +75,13 @@ fn find_lost_records(facts: Facts<'_>) -> Option<RecordProblem> {
     }
     records.sort();
 
-    let causes = loss::explain_losses(facts, &records);
+    // The entries explain the loss, but must not blame Kafka for the script's own state.
+    let gap = StartGap::find_all(&facts.run.scenario)
+        .into_iter()
+        .find(|gap| {
+            let mut lost = facts.verdict.lost_initial.iter();
+            lost.any(|lost| lost.start < gap.offsets.end && gap.offsets.start < lost.end)
+        });
     let data = Data::from_lost_records(facts, records);
     let statements = [
         acknowledged.map(OutcomeFinding::Lost),
@@ -90,7 +96,11 @@ fn find_lost_records(facts: Facts<'_>) -> Option<RecordProblem> {
             .flatten()
             .map(Finding::Outcome)
             .collect(),
-        causes: causes.into_iter().map(Finding::Loss).collect(),
+        causes: gap
+            .into_iter()
+            .map(LossFinding::StartedWithout)
+            .map(Finding::Loss)
+            .collect(),
     })
 }
 
@@ -101,11 +111,7 @@ fn find_lost_marker(facts: Facts<'_>) -> Option<RecordProblem> {
         transaction: hanging.number,
         commit: marker.commit,
     };
-    let mut causes = vec![Finding::Outage(OutageFinding::Because(
-        marker.reason().into(),
-    ))];
-    causes.extend(loss::lossless_election(facts, Period::WHOLE_RUN).map(|(_, finding)| finding));
-    Some(RecordProblem::new(data, causes))
+    Some(RecordProblem::new(data, []))
 }
 
 fn find_differing_logs(facts: Facts<'_>) -> Option<RecordProblem> {

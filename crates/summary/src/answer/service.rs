@@ -5,11 +5,11 @@ use highwater_core::sim::Recovery;
 use highwater_core::sim::impact::Blocker;
 
 use super::initial_records;
-use crate::cause::{WaitCause, causes_during};
+use crate::cause::{Phase, hidden_record_reason, refine};
 use crate::delay::{self, RecordWait};
 use crate::facts::{Facts, LONG_WAIT, SHORTEST_STALL};
 use crate::finding::{Finding, OutageFinding};
-use crate::interval::Period;
+use crate::interval::{Interval, Period, merge_preferring_first, within};
 use crate::outages::{self, Service, ServiceOutage};
 use crate::prevention::Traffic;
 use crate::timeout::Timeout;
@@ -42,7 +42,7 @@ pub struct Availability {
     pub longest_wait: Option<Period>,
     /// Whether the longest wait is that long only because the model makes a batch of each send.
     pub is_wait_unbatched: bool,
-    /// The timeout behind the longest outage or, if there was no outage, behind
+    /// The last timeout that ended a phase of the longest outage or, if there was no outage, of
     /// [`Availability::wait_longer_than_outage`].
     pub timeout: Option<Timeout>,
 }
@@ -80,6 +80,20 @@ impl FrozenHw {
             _ => None,
         }
     }
+}
+
+/// The last condition that made the partition unavailable, as a reason for hidden records.
+fn last_hold(facts: Facts<'_>) -> Vec<WaitPeriod> {
+    let hold = facts
+        .impact
+        .outages
+        .last()
+        .and_then(|it| it.wait.holds.last());
+    refine(
+        facts,
+        hold.into_iter().map(Interval::from).collect(),
+        hidden_record_reason,
+    )
 }
 
 impl Availability {
@@ -143,30 +157,14 @@ pub(super) fn outage_ahead_finding(writes: Availability, reads: Availability) ->
     }))
 }
 
-/// The delays of both clients.
-pub(super) struct Delays<'a> {
-    pub writes: ServiceDelays<'a>,
-    pub reads: ServiceDelays<'a>,
-    pub waits: &'a Waits,
-}
-
-impl Delays<'_> {
-    /// Whether an outage at the end of the run displaces the delays that have ended. Reads that
-    /// resume by themselves do not, or they would pass for the cause of an outage of writes.
-    pub fn is_stopped(&self) -> bool {
-        self.writes.availability.has_ongoing_outage() || self.reads.availability.endless
-    }
-}
-
 /// The service outages and record waits from which one [`Availability`] is computed.
 pub(super) struct ServiceDelays<'a> {
     pub kind: Service,
     pub availability: Availability,
     pub outages: &'a [ServiceOutage],
     pub waits: Vec<RecordWait<'a>>,
-    pub periods: &'a [WaitPeriod],
-    /// [`Availability::wait_longer_than_outage`], with its causes.
-    pub longer_wait: Option<(Period, Vec<WaitCause>)>,
+    /// Why the client waited at each moment.
+    pub periods: Vec<WaitPeriod>,
 }
 
 impl<'a> ServiceDelays<'a> {
@@ -180,7 +178,6 @@ impl<'a> ServiceDelays<'a> {
             Service::Writes => (delay::ack_waits(facts), None),
             Service::Reads => (delay::read_waits(facts), FrozenHw::at_end(facts)),
         };
-        let periods = run_waits.periods(service);
         let outage = outages::longest(outages);
         let sent = delay::longest(waits.iter().copied());
         let initial = match service {
@@ -190,6 +187,15 @@ impl<'a> ServiceDelays<'a> {
         // The start section's records are the oldest, so they win a tie.
         let wait = sent.filter(|it| initial.is_none_or(|old| old.length() < it.period.length()));
         let longest_wait = wait.map(|wait| wait.period).or(initial);
+
+        // The run's periods follow the oldest record, which never queues behind another.
+        let queued = wait.and_then(|it| it.connection_queue_waits(facts));
+        let mut periods =
+            merge_preferring_first(queued.unwrap_or_default(), run_waits.periods(service));
+        // Min ISR holds the HW even if no record waits for it.
+        if frozen_hw.is_some() {
+            periods = merge_preferring_first(periods, &last_hold(facts));
+        }
 
         // Looking past the end of the run simulates further, so do it only for an unfinished delay
         // that is not already known to be endless.
@@ -219,39 +225,20 @@ impl<'a> ServiceDelays<'a> {
             availability.stale_leader = outages::last_leader_before_outage(facts, service);
         }
 
-        let longer_wait = availability
-            .wait_longer_than_outage()
-            .map(|period| match wait {
-                Some(wait) => (period, wait.causes(facts, periods)),
-                None => (period, causes_during(facts, periods, period)),
-            });
-        let causes = outage
-            .map(|outage| &outage.causes)
-            .or(longer_wait.as_ref().map(|(_, causes)| causes));
-        availability.timeout = causes.and_then(|causes| causes.first()?.timeout);
+        let phases = match (outage, availability.wait_longer_than_outage()) {
+            (Some(outage), _) => outage.phases.clone(),
+            (None, Some(wait)) => Phase::all(facts, &within(&periods, wait)),
+            (None, None) => Vec::new(),
+        };
+        availability.timeout = phases.iter().rev().find_map(|phase| phase.timeout);
+
         ServiceDelays {
             kind: service,
             availability,
             outages,
             waits,
             periods,
-            longer_wait,
         }
-    }
-
-    /// Explains the longest `wait` that Reads shows, in place of the longest one from an append.
-    pub fn explaining(mut self, facts: Facts<'_>, wait: Option<Period>) -> Self {
-        let shown = self.availability.with_longest_wait(wait);
-        if wait.is_some() && shown.longest_wait == wait {
-            // An outage accounts for a slightly longer wait only if they coincide.
-            let is_apart = |wait: &Period| {
-                let outage = shown.longest_outage;
-                outage.is_some_and(|it| it.length() < wait.length() && it.overlap(*wait).0 == 0)
-            };
-            let wait = shown.wait_longer_than_outage().or(wait.filter(is_apart));
-            self.longer_wait = wait.map(|it| (it, causes_during(facts, self.periods, it)));
-        }
-        self
     }
 
     /// The longest service outage, or the first one in a tie.

@@ -8,8 +8,8 @@ use highwater_core::kafka::message::Node;
 use highwater_core::scenario::Action;
 use highwater_core::sim::impact::Delivery;
 
-use super::{WaitCause, WaitReason, followers};
-use crate::facts::Facts;
+use super::{WaitReason, followers};
+use crate::facts::{Facts, LONG_WAIT};
 use crate::timeout::Timeout;
 use crate::waits::WaitPeriod;
 
@@ -32,10 +32,7 @@ pub fn missing_response_reason(facts: Facts<'_>, broker: BrokerId, at: Millis) -
     }
     match facts.state_at(at).cluster().consumer.connecting_to() {
         Some(broker) => WaitReason::ConsumerConnecting(broker),
-        None => WaitReason::ConsumerUnanswered {
-            broker,
-            timed_out: false,
-        },
+        None => WaitReason::ConsumerUnanswered { broker },
     }
 }
 
@@ -84,44 +81,45 @@ pub fn consumer_exception(events: &[Event]) -> Option<WaitReason> {
     })
 }
 
-/// Adds the client's own timeout to a period that it ended. Other periods keep their reason.
-pub fn conclude(facts: Facts<'_>, period: &WaitPeriod) -> WaitCause {
+/// The reason for a record that the consumer never receives: it waits for the replica that the
+/// consumer was sent to.
+pub fn unreceived_record_reason(facts: Facts<'_>, period: &WaitPeriod) -> Option<WaitReason> {
+    if period.by != WaitReason::NextFetch || period.end.is_some() {
+        return None;
+    }
+    let (broker, _) = last_redirect(facts, facts.run.end)?;
+    Some(followers::stale_read_replica_reason(
+        facts,
+        broker,
+        facts.run.end,
+    ))
+}
+
+/// The client's own timeout, if it ended `period`.
+pub fn own_timeout(facts: Facts<'_>, period: &WaitPeriod) -> Option<Timeout> {
     let settings = facts.settings();
-    let last_status = facts.index.at(period.end_or_forever());
+    let end = period.end?;
+    let last_status = facts.index.at(end);
     let fetch_wait = Timeout::new("fetch.max.wait.ms", settings.consumer_fetch_wait_max);
     let setup_timeout = |client, broker| {
         let gave_up = last_status.is_unresponsive_for(client, broker);
         gave_up.then_some(Timeout::CONNECTION_SETUP_TIMEOUT)
     };
 
-    let timeout = match period.by {
-        WaitReason::WrongLeader { broker, .. } => {
-            return conclude_wrong_leader(facts, period, broker);
-        }
-        WaitReason::ProducerQueue => return conclude_producer_queue(facts, period),
-        WaitReason::ConsumerUnanswered { broker, .. } => {
-            let mut events = facts.events_during(period).iter();
+    match period.by {
+        WaitReason::WrongLeader { .. } => request_timeout(facts, period),
+        WaitReason::ProducerQueue => retry_backoff(facts, period),
+        WaitReason::ConsumerUnanswered { .. } => {
+            let mut events = final_events(facts, period);
             let timed_out = events.any(|event| event.cause.rule == Rule::ConsumerRequestTimeout);
-            let timeout = Timeout::consumer_request_timeout(settings);
-            return WaitReason::ConsumerUnanswered { broker, timed_out }
-                .with_timeout((timed_out || period.end.is_none()).then_some(timeout));
+            timed_out.then(|| Timeout::consumer_request_timeout(settings))
         }
-        // A record that is never received waits for the replica that the consumer was sent to.
-        WaitReason::NextFetch if period.end.is_none() => {
-            let end = facts.run.end;
-            let Some((broker, _)) = last_redirect(facts, end) else {
-                return WaitReason::NextFetch.into();
-            };
-            let stale = period.with(followers::stale_read_replica_reason(facts, broker, end));
-            return followers::conclude_stale_read_replica(facts, &stale, broker);
-        }
-        WaitReason::NextFetch
-            if period.length() > settings.link_latency
+        WaitReason::NextFetch => {
+            let has_expired = period.length() > settings.link_latency
                 && fetch_wait.can_explain(period)
                 && !has_consumer_moved(facts, period)
-                && has_fetch_wait_expired(facts, period, Node::Consumer) =>
-        {
-            return WaitReason::ConsumerFetchWait.with_timeout(fetch_wait);
+                && has_fetch_wait_expired(facts, period, Node::Consumer);
+            has_expired.then_some(fetch_wait)
         }
         WaitReason::ConsumerFetchWait => Some(fetch_wait),
         WaitReason::Connecting(broker) => setup_timeout(Node::Producer, broker),
@@ -130,19 +128,27 @@ pub fn conclude(facts: Facts<'_>, period: &WaitPeriod) -> WaitCause {
         // which falls on multiples of `metadata.max.age.ms`.
         WaitReason::ProducerAtUnresponsiveBroker(_) | WaitReason::ProducerAtStaleLeader(_) => {
             let refresh = Timeout::METADATA_MAX_AGE;
-            let is_refresh = |end: Millis| end.0.is_multiple_of(refresh.value.0);
-            period.end.is_none_or(is_refresh).then_some(refresh)
+            end.0.is_multiple_of(refresh.value.0).then_some(refresh)
         }
         // Until the broker learns that it was replaced, only the consumer's periodic metadata
         // refresh can end the wait.
         WaitReason::ConsumerAtStaleLeader(broker) => {
             let is_unaware = last_status.replaced.contains(broker);
-            let has_left = |end| facts.state_at(end).cluster().consumer.asks != Some(broker);
-            (is_unaware && period.end.is_none_or(has_left)).then_some(Timeout::METADATA_MAX_AGE)
+            let has_left = || facts.state_at(end).cluster().consumer.asks != Some(broker);
+            (is_unaware && has_left()).then_some(Timeout::METADATA_MAX_AGE)
         }
         _ => None,
-    };
-    period.by.clone().with_timeout(timeout)
+    }
+}
+
+/// The events of the last second of `period`, the latest first.
+pub(super) fn final_events<'a>(
+    facts: Facts<'a>,
+    period: &WaitPeriod,
+) -> impl Iterator<Item = &'a Event> + Clone {
+    let since = period.end_or_forever().since(LONG_WAIT).max(period.start);
+    let events = facts.events_during(period).iter().rev();
+    events.take_while(move |event| event.at > since)
 }
 
 /// A consumer that had to move to a record would not have got it from a shorter fetch.
@@ -151,36 +157,20 @@ fn has_consumer_moved(facts: Facts<'_>, period: &WaitPeriod) -> bool {
     events.any(|event| matches!(event.kind, EventKind::ConsumerMoved { .. }))
 }
 
-fn conclude_wrong_leader(facts: Facts<'_>, period: &WaitPeriod, broker: BrokerId) -> WaitCause {
-    let events = facts.events_during(period).iter();
-    let timeouts = events.filter(|event| event.cause.rule == Rule::ProducerRequestTimeout);
-    let timeout_event = timeouts.clone().next_back();
-
-    // Blame `request.timeout.ms` only if the request used that value, because a script's produce
-    // step can override it. One timeout fails every request on its connection.
-    let setting = facts.settings().request_timeout;
-    let send_of = |event: &Event| match event.kind {
-        EventKind::ProduceAnswered { send, .. } => Some(send),
+/// `request.timeout.ms`, if it ended `period`. A script's produce step can have a timeout of its own.
+fn request_timeout(facts: Facts<'_>, period: &WaitPeriod) -> Option<Timeout> {
+    let timeout = Timeout::request_timeout(facts.settings());
+    let timed_out = |event: &Event| match (&event.kind, event.cause.rule) {
+        (EventKind::ProduceAnswered { send, .. }, Rule::ProducerRequestTimeout) => Some(*send),
         _ => None,
     };
-    let uses_setting = |last: &&Event| {
-        let mut failed = timeouts.filter(|it| it.at == last.at).filter_map(send_of);
-        send_of(last).is_some_and(|send| !has_expired(facts, send))
-            && failed.all(|send| facts.call(send).timeout == setting)
-    };
-    let timeout = timeout_event
-        .filter(uses_setting)
-        .map(|_| Timeout::request_timeout(facts.settings()));
-    let timed_out = timeout_event.is_some();
 
-    let status = facts.index.at(period.start);
-    if !timed_out
-        && status.partition.leader == Some(broker)
-        && (status.is_unresponsive(broker) || status.is_cut_off_from_cluster(broker))
-    {
-        return WaitReason::FailedLeader { broker }.into();
-    }
-    WaitReason::WrongLeader { broker, timed_out }.with_timeout(timeout)
+    // One timeout fails every request on its connection.
+    let mut sends = final_events(facts, period).filter_map(timed_out).peekable();
+    sends.peek()?;
+    sends
+        .all(|send| facts.call(send).timeout == timeout.value)
+        .then_some(timeout)
 }
 
 /// A send that expires waits for its delivery timeout, however long each attempt or back-off is.
@@ -189,8 +179,8 @@ fn has_expired(facts: Facts<'_>, send: SendId) -> bool {
     writes.any(|write| write.send == send && write.delivery == Delivery::TimedOut)
 }
 
-/// Tells a retry's back-off from any other time that a batch waited in the producer.
-fn conclude_producer_queue(facts: Facts<'_>, period: &WaitPeriod) -> WaitCause {
+/// The back-off of a retry, if it ended a `period` in the producer's queue.
+fn retry_backoff(facts: Facts<'_>, period: &WaitPeriod) -> Option<Timeout> {
     let settings = facts.settings();
     // The back-off that ends with the period may have begun before it.
     let since = period.starting_earlier_by(settings.retry_backoff.max(settings.retry_backoff_max));
@@ -204,20 +194,14 @@ fn conclude_producer_queue(facts: Facts<'_>, period: &WaitPeriod) -> WaitCause {
         let backoff = event.cause.millis(Quantity::Backoff)?;
         (Some(event.at.plus(backoff)) == period.end).then_some((send, backoff))
     });
-    let Some((send, backoff)) = retry else {
-        return WaitReason::ProducerQueue.into();
-    };
-
-    if has_expired(facts, send) {
-        return WaitReason::RetryBackoff.into();
-    }
+    let (_, backoff) = retry.filter(|(send, _)| !has_expired(facts, *send))?;
 
     let timeout = if backoff == settings.retry_backoff_max && backoff != settings.retry_backoff {
         Timeout::new("retry.backoff.max.ms", backoff)
     } else {
         Timeout::new("retry.backoff.ms", settings.retry_backoff)
     };
-    WaitReason::RetryBackoff.with_timeout(timeout)
+    Some(timeout)
 }
 
 /// Whether the broker held a fetch of `client` for its maximum wait, and responded in the second

@@ -1,16 +1,13 @@
 //! Explains the time in which a transaction holds the LSO back.
 
-use highwater_core::kafka::cause::Rule;
 use highwater_core::kafka::event::{EventKind, TransactionState};
 use highwater_core::kafka::ids::{BrokerId, EventId, Millis, Offset};
 use highwater_core::kafka::record::Payload;
 use highwater_core::sim::{Recovery, Run};
 
-use super::{WaitCause, WaitReason};
+use super::WaitReason;
 use crate::facts::Facts;
 use crate::interval::FOREVER;
-use crate::timeout::Timeout;
-use crate::waits::WaitPeriod;
 
 /// A transaction that has ended, but still holds the LSO at the end of the run because no marker
 /// will close it.
@@ -76,47 +73,13 @@ impl LostMarker {
 /// Why transaction `number` holds the LSO at `offset` at time `at`.
 pub fn held_lso_reason(facts: Facts<'_>, number: u32, offset: Offset, at: Millis) -> WaitReason {
     if facts.index.transaction_state_at(number, at) == TransactionState::Began {
-        return WaitReason::Transaction {
-            number,
-            offset,
-            timed_out: false,
-        };
+        return WaitReason::Transaction { number, offset };
     }
     let lost = find_lost_marker(facts.run, number, offset, at);
     lost.map_or(
         WaitReason::HangingTransaction { number, offset },
         LostMarker::reason,
     )
-}
-
-/// Adds the transaction timeout to a period of a held LSO that it ended, or will end.
-pub fn conclude_held_lso(
-    facts: Facts<'_>,
-    period: &WaitPeriod,
-    number: u32,
-    offset: Offset,
-) -> WaitCause {
-    let timeout = Timeout::transaction_timeout(facts.settings());
-    if let WaitReason::Transaction { .. } = period.by {
-        let timed_out = facts.events_during(period).iter().any(|event| {
-            event.cause.rule == Rule::TransactionTimeout
-                && matches!(event.kind, EventKind::TransactionChanged { transaction, .. } if transaction == number)
-        });
-        let cause = WaitReason::Transaction {
-            number,
-            offset,
-            timed_out,
-        };
-        return cause.with_timeout((timed_out || period.end.is_none()).then_some(timeout));
-    }
-
-    if period.end.is_none() && facts.run.outlook().transaction == Recovery::ByItself {
-        // The marker of the producer's next transaction will close this one too.
-        let is_next_open = facts.run.last().simulation.progress.transaction.is_some();
-        return WaitReason::HangingTransaction { number, offset }
-            .with_timeout(is_next_open.then_some(timeout));
-    }
-    period.by.clone().into()
 }
 
 /// A transaction's marker that no election has dropped so far.

@@ -46,7 +46,7 @@ pub enum FailureFinding {
     FailedInBrief {
         records: Records,
         errors: Vec<Delivery>,
-        /// The timeouts that failed them, unless an earlier finding names those.
+        /// The timeouts that failed them.
         timeouts: Vec<Timeout>,
     },
     /// The sends of these records failed, but an attempt may have been appended.

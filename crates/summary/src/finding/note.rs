@@ -41,6 +41,8 @@ pub enum NoteFinding {
     /// Even the least replicated record was on every replica at its ack. It was sent with
     /// `acks=all`.
     AckedByAll,
+    /// This record was acknowledged with `acks=1`, before any follower had it.
+    AckedByLeader(u64),
     /// This `acks=all` record was acknowledged with only `copies` copies, which met
     /// `min.insync.replicas`.
     AckedWithFewer {

@@ -51,14 +51,6 @@ impl FaultKind {
 }
 
 impl Fault {
-    /// Whether the fault only delays a broker's work, and does not stop it.
-    pub(crate) fn is_slowdown(self) -> bool {
-        matches!(
-            self,
-            Fault::Broker(_, FaultKind::SlowFetch | FaultKind::SlowLink(_))
-        )
-    }
-
     fn of(action: &Action) -> Option<Fault> {
         let link = |a, b, kind: fn(Node) -> FaultKind| match (a, b) {
             (Node::Broker(id), peer) | (peer, Node::Broker(id)) => Some((id, kind(peer))),
@@ -85,7 +77,7 @@ impl Fault {
         Some(Fault::Broker(broker, kind))
     }
 
-    fn persists(self, status: &ClusterStatus) -> bool {
+    pub(crate) fn persists(self, status: &ClusterStatus) -> bool {
         let Fault::Broker(id, kind) = self else {
             return status.controller_down;
         };
@@ -110,7 +102,7 @@ impl Fault {
 
 impl RunIndex {
     /// The fault that a `step` caused, unless it changed nothing.
-    pub(super) fn fault_of_step(&self, step: &Event, action: &Action) -> Option<Interval<Fault>> {
+    pub(crate) fn fault_of_step(&self, step: &Event, action: &Action) -> Option<Interval<Fault>> {
         let fault = Fault::of(action)?;
         let before = self.status_after_events(step.id.0);
         let is_repeat = match fault {

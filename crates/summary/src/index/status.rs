@@ -203,18 +203,6 @@ impl ClusterStatus {
         }
     }
 
-    /// The replicas for which [`ClusterStatus::can_replicate`] is false.
-    pub(crate) fn broken_replicas(&self) -> BrokerSet {
-        let replicas = self.partition.replicas.iter().copied();
-        replicas.filter(|id| !self.can_replicate(*id)).collect()
-    }
-
-    /// How many replicas must be repaired before the ISR can have `min` members.
-    pub(crate) fn replicas_short_of(&self, min: u32) -> usize {
-        let working = self.partition.replicas.len() - self.broken_replicas().len();
-        (min as usize).saturating_sub(working)
-    }
-
     /// Whether a broker keeps running because no controller hears of its controlled shutdown.
     pub fn is_shutdown_blocked(&self, broker: BrokerId) -> bool {
         let is_unheard = self.controller_down

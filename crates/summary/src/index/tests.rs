@@ -190,10 +190,12 @@ fn only_faults_that_stop_replication_break_a_replica() {
         ("kill-controller / at 1s stop 3", ""),
     ] {
         let index = crate::test_runs::under_traffic("", &format!("at 1s {steps}")).index;
-        let found: String = index
-            .at(Millis(2_000))
-            .broken_replicas()
+        let status = index.at(Millis(2_000));
+        let found: String = status
+            .partition
+            .replicas
             .iter()
+            .filter(|id| !status.can_replicate(**id))
             .map(|id| id.to_string())
             .collect();
         assert_eq!(found, broken, "{steps}");

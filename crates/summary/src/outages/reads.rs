@@ -87,7 +87,7 @@ fn hanging_transaction_outage(
         }
     };
     let start = since.max(last_read.unwrap_or_default());
-    Some(ServiceOutage::endless_from(start, cause))
+    Some(ServiceOutage::endless_from(facts, start, cause))
 }
 
 /// The periods in which the consumer was waiting for a response that was overdue, was fetching from

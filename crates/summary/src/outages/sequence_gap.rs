@@ -63,5 +63,9 @@ pub fn find_outage(facts: Facts<'_>) -> Option<ServiceOutage> {
     }
 
     let start = facts.ack_times().fold(first.called_at, Ord::max);
-    Some(ServiceOutage::endless_from(start, WaitReason::SequenceGap))
+    Some(ServiceOutage::endless_from(
+        facts,
+        start,
+        WaitReason::SequenceGap,
+    ))
 }

@@ -9,7 +9,7 @@ use highwater_core::kafka::settings::{IsrMode, ProducerMetadata};
 use highwater_core::sim::impact::{Blocker, Delivery, Write};
 
 use super::writes::waits_for_followers;
-use crate::cause::{self, FollowerFault, WaitCause, WaitReason};
+use crate::cause::{FollowerFault, WaitReason};
 use crate::facts::Facts;
 use crate::index::ClusterStatus;
 use crate::interval::{FOREVER, Interval, Period, remove_overlaps};
@@ -207,22 +207,18 @@ pub(super) fn intervals(facts: Facts<'_>, writes: &[&Write], acks: &[Millis]) ->
     remove_overlaps(blocked)
 }
 
-/// Like [`cause::conclude`], but says if mere slowness made sends fail.
-pub(super) fn conclude(facts: Facts<'_>, period: &WaitPeriod) -> WaitCause {
-    let found = cause::conclude(facts, period);
-    let awaited = match &found.cause {
-        _ if facts.failures.is_empty() => return found,
+/// The reason for `period`, if mere slowness made sends fail in it.
+pub(crate) fn as_slow_ack(facts: Facts<'_>, period: &WaitPeriod) -> Option<WaitReason> {
+    let awaited = match &period.by {
+        _ if facts.failures.is_empty() => return None,
         WaitReason::Followers {
             brokers,
             fault: FollowerFault::Slow,
-            removed: false,
         } => brokers.clone(),
         WaitReason::Network => BrokerSet::new(),
-        _ => return found,
+        _ => return None,
     };
 
-    match Patience::of(facts).exceeded_in(facts.index.at(period.middle())) {
-        Some(slow) if slow.followers == awaited => WaitReason::SlowAck(slow).into(),
-        _ => found,
-    }
+    let slow = Patience::of(facts).exceeded_in(facts.index.at(period.middle()))?;
+    (slow.followers == awaited).then_some(WaitReason::SlowAck(slow))
 }

@@ -42,7 +42,7 @@ fn an_outage_of_writes_lasts_from_the_fault_to_the_next_ack() {
     assert_eq!(outage.period.end, Some(ack));
     assert_eq!((outage.endless, outage.is_idle), (false, false));
     assert_eq!(
-        outage.causes[0].timeout.unwrap().setting,
+        outage.phases[0].timeout.unwrap().setting,
         "broker.session.timeout.ms"
     );
 }
@@ -89,7 +89,7 @@ fn too_few_replicas_stop_writes_for_good_but_not_reads() {
         outages("set min.insync.replicas=2 / at 1s stop 2 / then stop 3 / then produce");
     let outage = only(&outages.writes);
     assert!(outage.endless && outage.period.end.is_none());
-    assert_matches!(outage.causes[0].cause, WaitReason::SmallIsr { min: 2, .. });
+    assert_matches!(outage.phases[0].reason, WaitReason::SmallIsr { min: 2, .. });
     assert_eq!(outages.reads, []);
 }
 
@@ -165,7 +165,7 @@ fn the_longest_outage_is_the_first_of_equals_or_the_one_without_an_end() {
         endless: false,
         is_idle: false,
         blocker: None,
-        causes: Vec::new(),
+        phases: Vec::new(),
         periods: Vec::new(),
     };
     let all = [
@@ -200,20 +200,21 @@ fn an_outage_is_not_endless_while_a_new_leader_is_on_its_way() {
 }
 
 #[test]
-fn a_follower_that_catches_up_before_a_slower_one_is_no_cause() {
+fn the_last_phase_names_only_the_follower_that_has_not_caught_up() {
     let (outages, _) = outages(
         "set replica.lag.time.max.ms=2000 / then freeze 3 / at 106ms produce / after 0ms lose-next 2 1",
     );
-    let causes = &only(&outages.writes).causes;
+    let phases = &only(&outages.writes).phases;
     let [
-        WaitCause {
-            cause: WaitReason::Followers { brokers, .. },
+        _,
+        Phase {
+            reason: WaitReason::Followers { brokers, .. },
             timeout: Some(timeout),
             ..
         },
-    ] = &causes[..]
+    ] = &phases[..]
     else {
-        panic!("{causes:?}");
+        panic!("{phases:?}");
     };
     assert_eq!(brokers.iter().map(|id| id.0).collect::<Vec<_>>(), [3]);
     assert_eq!(timeout.setting, "replica.lag.time.max.ms");

@@ -205,7 +205,7 @@ impl Problem {
     fn leaves_follower_holding_hw(&self, runs @ [original, rerun]: [AnalyzedRun<'_>; 2]) -> bool {
         // An outage without a blocker is due to sequence numbers. A slow ack still commits.
         let last = original.summary.outages.writes.last();
-        let mut causes = last.into_iter().flat_map(|outage| &outage.causes);
+        let phase = last.and_then(|outage| outage.phases.last());
         let [before, after] = runs.map(|run| run.script.settings().acks);
         let status = rerun.summary.index.last();
         matches!(self, Problem::Stall { writes: true, .. })
@@ -215,7 +215,7 @@ impl Problem {
             && original.verdict.unavailable.is_none()
             && original.answer().writes_blocked_by.is_some()
             && !original.answer().commits_below_min_isr
-            && causes.all(|it| !matches!(it.cause, WaitReason::SlowAck(_)))
+            && phase.is_none_or(|it| !matches!(it.reason, WaitReason::SlowAck(_)))
     }
 }
 

@@ -5,7 +5,7 @@ use highwater_core::kafka::ids::Millis;
 use crate::answer::{Answer, Availability, ReadsAtEnd};
 use crate::facts::{LONG_WAIT, SHORTEST_STALL};
 use crate::interval::FOREVER;
-use crate::outages::ServiceOutage;
+use crate::outages::{Service, ServiceOutage};
 use crate::trial::{AnalyzedRun, RelativeOutcome, grows};
 
 /// The requests that a [`Slowdown`] affects.
@@ -16,8 +16,17 @@ pub enum Traffic {
     Both,
 }
 
+impl From<Service> for Traffic {
+    fn from(service: Service) -> Traffic {
+        match service {
+            Service::Writes => Traffic::Writes,
+            Service::Reads => Traffic::Reads,
+        }
+    }
+}
+
 impl Traffic {
-    pub(super) fn of(writes: bool, reads: bool) -> Option<Traffic> {
+    pub fn of(writes: bool, reads: bool) -> Option<Traffic> {
         match (writes, reads) {
             (true, true) => Some(Traffic::Both),
             (true, false) => Some(Traffic::Writes),

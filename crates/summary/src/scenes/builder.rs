@@ -137,6 +137,8 @@ fn empty_scene(opening: Opening, first_event: u32, start: Instant, fetch_rows: F
         end: start,
         pause: Millis(0),
         role: Role::Context,
+        is_cause: false,
+        is_fault: false,
         zone: None,
         fetch_rows,
     }

@@ -1,46 +1,44 @@
 //! Finds the scenes that explain a run's data loss or delay, and sets their [`Role`].
 
-use highwater_core::kafka::cause::Rule;
-use highwater_core::kafka::event::{EventKind, LinkState};
-use highwater_core::kafka::ids::{BrokerId, BrokerSet, EventId, Millis, Offset};
-use highwater_core::kafka::message::Node;
-use highwater_core::sim::{Instant, RecordVerdict, Run, Verdict};
+use highwater_core::kafka::event::EventKind;
+use highwater_core::kafka::ids::{BrokerSet, EventId};
+use highwater_core::sim::{RecordVerdict, Run, Verdict};
 
-use super::{Role, Scenes};
-use crate::answer::{Availability, Data, Period};
+use super::{Role, Scene, Scenes};
+use crate::answer::Data;
+use crate::entry::EntryEvent;
 use crate::index::RunIndex;
 use crate::logs::matches_leader_after;
-use crate::losses::{Losses, UnnamedLoss};
-use crate::{Answer, Finding, Part, RecordFinding, Severity, Summary, WaitReason};
+use crate::{Finding, RecordFinding, Severity, Summary};
 
 pub fn assign_roles(scenes: &mut Scenes, run: &Run, verdict: &Verdict, summary: &Summary) {
     let answer = &summary.answer;
-    if answer.data.severity() >= Severity::Warning {
+    let explanation = answer.explain(answer.main_part());
+    for entry in &explanation.list.entries {
+        scenes.mark(entry.id, Role::Cause);
+        if let Some(scene) = scenes.of_event_mut(entry.id) {
+            scene.is_fault |= matches!(entry.event, Some(EntryEvent::Fault(_)));
+        }
+    }
+
+    // A harm other than a loss has no entries, so the events that led to it stand in for them.
+    if answer.data.severity() >= Severity::Warning && explanation.is_led_by_finding {
         for event in &verdict.chain {
             scenes.mark(*event, Role::Cause);
         }
-    }
-    for finding in answer.full.title.iter().chain(&answer.full.details) {
-        if let Finding::Record(RecordFinding::ResetToLatest(reset)) = finding {
+        if let Data::LogsDiffer(difference) = &answer.data {
+            scenes.mark_incomplete_truncations(run, &difference.brokers);
+        }
+        if let Finding::Record(RecordFinding::ResetToLatest(reset)) = explanation.closing[0] {
             scenes.mark(reset.event, Role::Cause);
         }
     }
+
     for (event, _) in &summary.losses.unnamed {
         let event = deciding_event(run, &summary.index, *event, None);
         scenes.mark(event, Role::Loss);
     }
-
-    if let Data::Lost { .. } = answer.data {
-        scenes.mark_lost_records(run, verdict, summary);
-        if let Some((offset, loss)) = first_loss(verdict, &summary.losses) {
-            scenes.mark_truncations_to_hw(run, offset, loss);
-        }
-    } else {
-        scenes.mark_delays(run, &summary.index, answer);
-    }
-    if let Data::LogsDiffer(difference) = &answer.data {
-        scenes.mark_incomplete_truncations(run, &difference.brokers);
-    }
+    scenes.mark_lost_records(run, verdict, summary);
 }
 
 /// The event whose scene tells of a `loss`. `record` is the lost one, if the script sent it.
@@ -72,23 +70,17 @@ pub fn deciding_event(
         .map_or(loss, |election| election.event)
 }
 
-/// The offset of the first lost record, sent or initial, and the event of its loss.
-fn first_loss(verdict: &Verdict, losses: &Losses) -> Option<(Offset, EventId)> {
-    if let Some(record) = verdict.lost().next() {
-        return Some((record.appended.last()?.offset, record.lost?.event));
-    }
-    losses.unnamed.iter().find_map(|&(event, loss)| match loss {
-        UnnamedLoss::Offsets(start, _) => Some((start, event)),
-        UnnamedLoss::Marker { .. } => None,
-    })
-}
-
 impl Scenes {
+    fn of_event_mut(&mut self, event: EventId) -> Option<&mut Scene> {
+        let index = self.0.partition_point(|scene| scene.events.end <= event.0);
+        self.0.get_mut(index)
+    }
+
     /// Gives `role` to the scene of an event, unless it has a more important one.
     fn mark(&mut self, event: EventId, role: Role) {
-        let index = self.0.partition_point(|scene| scene.events.end <= event.0);
-        if let Some(scene) = self.0.get_mut(index) {
+        if let Some(scene) = self.of_event_mut(event) {
             scene.role = scene.role.max(role);
+            scene.is_cause |= role == Role::Cause;
         }
     }
 
@@ -105,18 +97,6 @@ impl Scenes {
         }
     }
 
-    /// Marks each truncation to the HW that dropped a copy of `offset` before its `loss`.
-    fn mark_truncations_to_hw(&mut self, run: &Run, offset: Offset, loss: EventId) {
-        for event in run.events.iter().take_while(|event| event.id < loss) {
-            if let EventKind::Truncated { from, to, .. } = event.kind
-                && event.cause.rule == Rule::TruncateToHw
-                && (to..from).contains(&offset)
-            {
-                self.mark(event.id, Role::Cause);
-            }
-        }
-    }
-
     /// Marks the last truncation of each of `brokers`, if it kept records that the leader lacks.
     fn mark_incomplete_truncations(&mut self, run: &Run, brokers: &BrokerSet) {
         for id in brokers.iter() {
@@ -128,65 +108,4 @@ impl Scenes {
             }
         }
     }
-
-    /// Marks the start of each serious delay, and the earlier events that led to it.
-    fn mark_delays(&mut self, run: &Run, index: &RunIndex, answer: &Answer) {
-        for (part, service) in [(Part::Writes, answer.writes), (Part::Reads, answer.reads)] {
-            if answer.severity(part) >= Severity::Warning
-                && let Some(delay) = outage_or_wait(service)
-                && let Some(event) = run.last_event(Instant::end_of(delay.start))
-            {
-                self.mark(event.id, Role::Cause);
-            }
-        }
-
-        for found in answer.reasons.iter().filter_map(Finding::wait_cause) {
-            for event in root_cause_events(run, index, answer, &found.cause) {
-                self.mark(event, Role::Cause);
-            }
-        }
-    }
-}
-
-fn outage_or_wait(service: Availability) -> Option<Period> {
-    service.longest_outage.or(service.wait_longer_than_outage())
-}
-
-/// Finds where the trouble began for each broker that `cause` blames: its last ISR exit or fetch
-/// pause before the delay.
-fn root_cause_events(
-    run: &Run,
-    index: &RunIndex,
-    answer: &Answer,
-    cause: &WaitReason,
-) -> Vec<EventId> {
-    let delay = outage_or_wait(answer.writes).or(outage_or_wait(answer.reads));
-    let start = delay.map_or(Millis(0), |period| period.start);
-    let earlier = &run.events[..run.events.partition_point(|event| event.at <= start)];
-
-    let isr_exit = |broker| {
-        let mut changes = index.partition_changes_in(earlier).iter();
-        Some(changes.rfind(|it| it.left_isr().contains(broker))?.event)
-    };
-    let fetch_pause = |broker| {
-        let mut events = earlier.iter();
-        Some(events.rfind(|it| is_fetch_pause_of(&it.kind, broker))?.id)
-    };
-    match cause {
-        WaitReason::SmallIsr {
-            missing: brokers, ..
-        }
-        | WaitReason::NoCandidate {
-            out_of_sync: brokers,
-            ..
-        } => brokers.iter().filter_map(isr_exit).collect(),
-        WaitReason::Followers { brokers, .. } | WaitReason::TooFarBehind(brokers) => {
-            brokers.iter().filter_map(fetch_pause).collect()
-        }
-        _ => Vec::new(),
-    }
-}
-
-fn is_fetch_pause_of(kind: &EventKind, broker: BrokerId) -> bool {
-    matches!(kind, EventKind::LinkChanged { from, state: LinkState::FetchPaused, .. } if *from == Node::Broker(broker))
 }

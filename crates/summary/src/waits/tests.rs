@@ -102,7 +102,6 @@ fn the_leader_is_blamed_only_while_it_is_cut_off() {
     let follower = WaitReason::Followers {
         brokers: [BrokerId(2)].into_iter().collect(),
         fault: FollowerFault::Slow,
-        removed: false,
     };
     for service in SERVICES {
         let reason = |at| Some(&analysis.summary.waits.at(service, Millis(at))?.by);
@@ -136,7 +135,6 @@ fn a_silent_read_replica_is_blamed_whether_or_not_it_recovers() {
         / at 0 traffic every 1ms for 1ms / at 4485ms blackhole 1";
     let unanswered = WaitReason::ConsumerUnanswered {
         broker: BrokerId(1),
-        timed_out: false,
     };
     for repair in ["", " / then heal 1"] {
         let (_, analysis) = analyze(&format!("{SCRIPT}{repair}"));

@@ -1,15 +1,12 @@
 //! Queries about who was elected, what it lacked, and why another replica could not win.
 
-use std::ops::Range;
-
 use highwater_core::kafka::cause::{Quantity, Rule, Value};
 use highwater_core::kafka::event::{
-    ChangeReason, Election, Event, EventKind, HwHold, Incident, IsrChange, Stop,
+    ChangeReason, Election, Event, EventKind, Incident, IsrChange, Stop,
 };
 use highwater_core::kafka::ids::{BrokerId, EventId, Offset};
-use highwater_core::kafka::message::Node;
 use highwater_core::kafka::partition::PartitionState;
-use highwater_summary::{CommitObstacle, Exclusion, ExclusionReason};
+use highwater_summary::{Exclusion, ExclusionReason};
 
 use super::history::{Change, History};
 
@@ -22,7 +19,7 @@ pub enum Damage {
 }
 
 impl Damage {
-    fn of(event: &Event) -> Option<(BrokerId, Damage)> {
+    pub fn of(event: &Event) -> Option<(BrokerId, Damage)> {
         match event.kind {
             EventKind::BrokerStopped {
                 broker,
@@ -79,7 +76,10 @@ impl<'a> History<'a> {
     }
 
     /// The broker, the event and the LEO of each time that a broker began to lead, from `event` on.
-    fn takeovers_since(&self, event: EventId) -> impl Iterator<Item = (BrokerId, EventId, Offset)> {
+    pub fn takeovers_since(
+        &self,
+        event: EventId,
+    ) -> impl Iterator<Item = (BrokerId, EventId, Offset)> {
         self.since(event)
             .iter()
             .filter_map(|event| match event.kind {
@@ -99,54 +99,15 @@ impl<'a> History<'a> {
         leader.is_some_and(|leader| leader != broker)
     }
 
-    pub fn session_expired(&self, broker: BrokerId) -> bool {
-        self.has(|kind| {
-            *kind
-                == EventKind::BrokerFenced {
-                    broker,
-                    session_expired: true,
-                }
-        })
-    }
-
     /// Whether the record had been appended by `event`, and `broker` did not have it then.
     fn lacked(&self, broker: BrokerId, record: u64, event: EventId) -> bool {
         self.appends_of(record).any(|append| append.event < event)
             && !self.holds(broker, record, event)
     }
 
-    pub fn later_leader_lacked(&self, record: u64) -> bool {
-        self.takeovers_since(EventId(0))
-            .any(|(leader, event, _)| self.lacked(leader, record, event))
-    }
-
     pub fn took_over_without(&self, broker: BrokerId, record: u64) -> bool {
         self.takeovers_since(EventId(0))
             .any(|(leader, event, _)| leader == broker && self.lacked(leader, record, event))
-    }
-
-    /// Whether `broker` won an election of this `kind` while it lacked all of `records`, and the
-    /// `initial` offsets, which predate the script.
-    pub fn elected_without(
-        &self,
-        kind: Election,
-        broker: BrokerId,
-        records: &[u64],
-        initial: Option<&Range<Offset>>,
-    ) -> bool {
-        let mut takeovers = self
-            .elections_of(broker)
-            .filter(|change| change.election == kind)
-            .filter_map(|change| {
-                self.takeovers_since(change.event.id)
-                    .find(|(leader, ..)| *leader == broker)
-            });
-        takeovers.any(|(_, event, leo)| {
-            records
-                .iter()
-                .all(|record| self.lacked(broker, *record, event))
-                && initial.is_none_or(|offsets| leo <= offsets.start)
-        })
     }
 
     pub fn led_after(&self, broker: BrokerId, damage: Damage) -> bool {
@@ -159,22 +120,6 @@ impl<'a> History<'a> {
             self.takeovers_since(event.id)
                 .any(|(leader, ..)| leader == broker)
         })
-    }
-
-    pub fn led_without_committed_record(&self, broker: BrokerId) -> bool {
-        let initial = self
-            .run
-            .scenario
-            .start
-            .iter()
-            .flat_map(|start| &start.replicas);
-        let initial_hw = initial.map(|replica| replica.hw).max().unwrap_or_default();
-        self.takeovers_since(EventId(0))
-            .any(|(leader, event, leo)| {
-                let is_missing =
-                    |record| self.lacked(broker, record, event) && self.was_committed(record);
-                leader == broker && (leo < initial_hw || self.records().any(is_missing))
-            })
     }
 
     /// Whether a leader proposed `broker` for the ISR after a fetch from below its epoch's start.
@@ -196,80 +141,6 @@ impl<'a> History<'a> {
                     let fetched = role.followers.get(&broker).and_then(|it| it.leo);
                     fetched.is_some_and(|leo| leo < role.epoch_start)
                 })
-        })
-    }
-
-    pub fn lost_record_with_disk(&self, broker: BrokerId) -> bool {
-        self.run.events.iter().any(|event| {
-            Damage::of(event) == Some((broker, Damage::DiskWiped))
-                && self
-                    .records()
-                    .any(|record| self.holds(broker, record, event.id) && self.is_gone(record))
-        })
-    }
-
-    /// Whether a leader that had the record reported this reason for its HW, and the named
-    /// followers never had the record.
-    /// Of two successive obstacles, the earlier need only have held the `first` record of the loss.
-    pub fn was_held_by(&self, first: u64, record: u64, hold: &CommitObstacle) -> bool {
-        if let CommitObstacle::Successive(both) = hold {
-            let [earlier, later] = &**both;
-            return self.was_held_by(first, first, earlier)
-                && self.was_held_by(first, record, later);
-        }
-
-        let ever_had = |broker| {
-            let mut entries = self.entries.iter();
-            entries.any(|entry| entry.broker == broker && entry.record == record)
-        };
-        if let CommitObstacle::MinIsrAndFollower(min, broker) = *hold {
-            return !ever_had(broker)
-                && self.was_held_by(first, record, &CommitObstacle::BelowMinIsr(min));
-        }
-        self.run.events.iter().any(|event| {
-            let EventKind::HwHeld { broker, why, .. } = &event.kind else {
-                return false;
-            };
-            let partition = self.partition_at(event.id);
-            let is_cut = |id| self.was_link_blocked(Node::Broker(id), *broker, event.id);
-            let is_same = || match (hold, why) {
-                (CommitObstacle::Followers(named), HwHold::Replicas(awaited)) => {
-                    let is_needed = |id| awaited.contains(id) || partition.isr.contains(id);
-                    named.iter().all(|id| is_needed(id) && !ever_had(id))
-                }
-                (CommitObstacle::LeaderCutOff(leader), _) => {
-                    let awaited = match why {
-                        HwHold::Replicas(awaited) => awaited.clone(),
-                        HwHold::BelowMinIsr { .. } => partition
-                            .replicas
-                            .iter()
-                            .copied()
-                            .filter(|id| id != leader)
-                            .collect(),
-                    };
-                    leader == broker
-                        && (self.was_unresponsive(*leader, event.id) || awaited.iter().all(is_cut))
-                }
-                (CommitObstacle::BelowMinIsr(named), HwHold::BelowMinIsr { min, .. }) => {
-                    named == min
-                }
-                _ => false,
-            };
-            self.holds(*broker, record, event.id) && is_same()
-        })
-    }
-
-    pub fn was_committed(&self, record: u64) -> bool {
-        self.run.events.iter().any(|event| match event.kind {
-            EventKind::HwChanged {
-                broker,
-                to,
-                leads: true,
-                ..
-            } => self
-                .entries_at(record, event.id)
-                .any(|entry| entry.broker == broker && entry.offset < to),
-            _ => false,
         })
     }
 

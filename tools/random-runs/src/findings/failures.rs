@@ -34,7 +34,7 @@ pub fn check_told(history: &History<'_>, answer: &Answer) -> Result<(), String> 
     }
 
     let (mut told, mut counted) = (&[][..], &[][..]);
-    for finding in &answer.reasons {
+    for finding in &answer.closing {
         match finding {
             Finding::Failure(
                 FailureFinding::Failed { records, .. }

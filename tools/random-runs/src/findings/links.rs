@@ -64,18 +64,4 @@ impl History<'_> {
         });
         latest == Some(LinkState::FetchPaused)
     }
-
-    /// Whether the follower could not reach a leader in the millisecond of that one's replacement.
-    pub fn was_cut_off_from_replaced_leader(&self, follower: BrokerId) -> bool {
-        self.changes.iter().any(|change| {
-            let next = self
-                .run
-                .events
-                .partition_point(|event| event.at <= change.event.at);
-            change.before.leader.is_some_and(|leader| {
-                change.after.leader != Some(leader)
-                    && self.was_link_blocked(Node::Broker(follower), leader, EventId(next as u32))
-            })
-        })
-    }
 }

@@ -2,7 +2,7 @@
 
 use highwater_core::kafka::cause::{Quantity, Rule, Value};
 use highwater_core::kafka::error::KafkaError;
-use highwater_core::kafka::event::{Event, EventKind, Incident, Outcome, Stop};
+use highwater_core::kafka::event::{Event, EventKind, Incident, Outcome};
 use highwater_core::kafka::ids::{BrokerId, BrokerSet, SendId};
 use highwater_core::kafka::settings::Acks;
 use highwater_core::sim::impact::Delivery;
@@ -58,12 +58,6 @@ impl History<'_> {
         at_offset()
             .filter(|entry| Some(entry.epoch) == epoch)
             .count()
-    }
-
-    pub fn crashed_after(&self, ack: &Ack) -> bool {
-        self.since(ack.sent).iter().any(|event| {
-            matches!(event.kind, EventKind::BrokerStopped { broker, how, .. } if broker == ack.broker && how != Stop::Clean)
-        })
     }
 
     /// Whether an `acks=all` send was acknowledged after a commit by an ISR of `size` members, none

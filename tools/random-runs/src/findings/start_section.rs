@@ -173,7 +173,7 @@ pub fn check_waits_reported(run: &Run, answer: &Answer) -> Result<u64, String> {
 
     let covers = |period: Period| period.length() >= wait.length();
     let is_named = answer
-        .reasons
+        .closing
         .iter()
         .any(|finding| matches!(finding, Finding::Outage(OutageFinding::InitialHidden { period, .. }) if covers(*period)));
     let is_counted = answer.reads.longest_wait.is_some_and(covers)
@@ -280,7 +280,7 @@ mod tests {
         assert_eq!(check_waits_reported(&run, &answer), Ok(1));
 
         let mut unnamed = answer.clone();
-        unnamed.reasons.clear();
+        unnamed.closing.clear();
         let mut uncounted = answer;
         uncounted.reads.longest_wait = None;
         for answer in [unnamed, uncounted] {

@@ -4,31 +4,28 @@
 
 use highwater_core::kafka::cause::Rule;
 use highwater_core::kafka::event::{ChangeReason, Election, Event, EventKind, Stop};
-use highwater_core::kafka::ids::BrokerId;
 use highwater_core::kafka::message::Node;
 use highwater_core::kafka::rules::Truncation;
 use highwater_core::kafka::settings::Acks;
 use highwater_core::scenario::Action;
-use highwater_summary::answer::{Data, LeaderMove, Period};
+use highwater_summary::answer::Data;
 use highwater_summary::{
     BrokerExit, ExitReason, FailureFinding, Finding, LossFinding, NoteFinding, OutageFinding,
-    OutcomeFinding, RecordFinding, Succession, WaitReason,
+    OutcomeFinding, RecordFinding,
 };
 
-use super::elections::{Damage, is_eligible};
+use super::elections::is_eligible;
 use super::history::History;
 use super::start_section::{self, differing_members};
 use super::waits;
-use super::window::Window;
-use crate::timeouts;
 
 /// Whether the events support a finding, or `None` if it needs no check here.
-pub fn is_supported(history: &History<'_>, finding: &Finding, delays: &[Period]) -> Option<bool> {
+pub fn is_supported(history: &History<'_>, finding: &Finding) -> Option<bool> {
     match finding {
         Finding::Outcome(it) => supports_outcome(history, it),
         Finding::Loss(it) => Some(supports_loss(history, it)),
         Finding::Record(it) => supports_record(history, it),
-        Finding::Outage(it) => supports_outage(history, it, delays),
+        Finding::Outage(it) => supports_outage(history, it),
         Finding::Failure(it) => Some(supports_failure(history, it)),
         Finding::Note(it) => supports_note(history, it),
     }
@@ -67,47 +64,10 @@ fn supports_outcome(history: &History<'_>, finding: &OutcomeFinding) -> Option<b
 
 fn supports_loss(history: &History<'_>, finding: &LossFinding) -> bool {
     match finding {
-        LossFinding::EarlyAck {
-            records,
-            crashed,
-            successor,
-            hold,
-        } => each(records, |record| {
-            history
-                .acks_of(record)
-                .any(|ack| ack.acks == Acks::Leader && (!crashed || history.crashed_after(ack)))
-                && successor.is_none_or(|it| succeeded_without(history, it, record))
-                && hold.as_ref().is_none_or(|hold| {
-                    !history.was_committed(record) && history.was_held_by(records[0], record, hold)
-                })
-        }),
-        LossFinding::UnconfirmedNotAppended { records, .. } => each(records, |record| {
-            history.is_unconfirmed(record) && !history.is_appended(record)
-        }),
-        LossFinding::SentToSilentBroker { broker, records } => each(records, |record| {
-            history.is_unconfirmed(record)
-                && !history.is_appended(record)
-                && history.went_to_silent_broker(record, *broker)
-        }),
-        LossFinding::UnconfirmedRejected(records, why) => each(records, |record| {
-            history.is_unconfirmed(record)
-                && !history.is_appended(record)
-                && history.was_misdirected(record, *why)
-        }),
         LossFinding::KeptAcknowledging { broker, records } => each(records, |record| {
             history.acks_of(record).any(|ack| {
                 ack.broker == *broker && history.partition_at(ack.sent).leader != Some(*broker)
             })
-        }),
-        LossFinding::StaleLeaderAck { broker, records } => each(records, |record| {
-            history.acks_of(record).any(|ack| {
-                ack.broker == *broker
-                    && ack.acks == Acks::Leader
-                    && history.was_replaced(*broker, ack.sent)
-            })
-        }),
-        LossFinding::MistakenForRetry(records) => each(records, |record| {
-            history.is_acked(record) && !history.is_appended(record)
         }),
         LossFinding::OnlyOnStaleLeader { broker, records } => each(records, |record| {
             let mut replicas = history.run.scenario.all_replicas().into_iter();
@@ -153,99 +113,8 @@ fn supports_loss(history: &History<'_>, finding: &LossFinding) -> bool {
                 && !candidates.is_empty()
                 && candidates.iter().all(|id| can_win(id) && !has_all(id))
         }
-        LossFinding::Uncommitted {
-            records,
-            is_unconfirmed: uses_acks_zero,
-            successor,
-            hold,
-        } => each(records, |record| {
-            (!uses_acks_zero || history.is_unconfirmed(record))
-                && !history.was_committed(record)
-                && history.later_leader_lacked(record)
-                && successor.is_none_or(|it| succeeded_without(history, it, record))
-                && hold
-                    .as_ref()
-                    .is_none_or(|hold| history.was_held_by(records[0], record, hold))
-        }),
-        LossFinding::StaleLeaderAppend { broker, records } => each(records, |record| {
-            history.appends_of(record).any(|append| {
-                append.broker == *broker && history.was_replaced(*broker, append.event)
-            })
-        }),
-        LossFinding::UncleanLoss {
-            broker,
-            records,
-            initial,
-        } => history.elected_without(Election::Unclean, *broker, records, initial.as_ref()),
-        LossFinding::PassedOver { records, exclusion } => {
-            each(records, |record| history.passed_over(record, *exclusion))
-        }
-        LossFinding::PowerLoss(broker) => history.led_after(*broker, Damage::PowerLoss),
-        LossFinding::DiskWiped(broker) => history.led_after(*broker, Damage::DiskWiped),
-        LossFinding::TruncatedToHw(broker) => history.led_after(*broker, Damage::TruncatedToHw),
-        LossFinding::JoinedAtStaleHw(broker) => {
-            history.joined_below_epoch_start(*broker)
-                && history.led_without_committed_record(*broker)
-        }
-        LossFinding::NoCopyLeft { wiped, unflushed } => history.lost_every_copy(wiped, unflushed),
-        LossFinding::LeaderLacked(broker) => history.led_without_committed_record(*broker),
-        LossFinding::NoElectableCopy {
-            records,
-            wiped,
-            hold,
-        } => {
-            // Initial records have no events to trace.
-            let is_gone =
-                |record| history.is_appended(record) && !history.has_electable_copy(record);
-            history.final_leader().is_none()
-                && (history.run.scenario.start.is_some() || history.records().any(is_gone))
-                && wiped.is_none_or(|broker| history.lost_record_with_disk(broker))
-                && records.iter().all(|&record| {
-                    is_gone(record)
-                        && hold.as_ref().is_none_or(|hold| {
-                            !history.was_committed(record)
-                                && history.was_held_by(records[0], record, hold)
-                        })
-                })
-        }
-        LossFinding::LeaderLacksInitial(broker) => {
-            history.final_leader() == Some(*broker) && history.run.scenario.start.is_some()
-        }
-        LossFinding::ElectedFromElr(broker) => history
-            .elections_of(*broker)
-            .any(|change| change.election == Election::FromElr),
-        LossFinding::ElectedUncleanly(broker) => history
-            .elections_of(*broker)
-            .any(|change| change.election == Election::Unclean),
-        LossFinding::ElectedLastKnownLeader {
-            broker,
-            is_unclean_off,
-        } => history.elections_of(*broker).any(|change| {
-            change.election == Election::LastKnownLeader
-                && history.allowed_unclean_election(change.event.id) != *is_unclean_off
-        }),
         LossFinding::StartedWithout(gap) => start_section::lacks_committed(history.run, gap),
     }
-}
-
-/// Whether `broker` took over without `record`, after an election of the stated kind.
-fn succeeded_without(
-    history: &History<'_>,
-    (broker, how): (BrokerId, Succession),
-    record: u64,
-) -> bool {
-    let mut from_isr = history
-        .elections_of(broker)
-        .filter(|it| it.election == Election::FromIsr);
-    let was_elected = match how {
-        Succession::Failover => true,
-        Succession::Planned(stated) => {
-            stated != LeaderMove::Failover
-                && from_isr.any(|it| LeaderMove::from(it.reason) == stated)
-        }
-        Succession::Stalled => from_isr.any(|it| history.was_paused(broker, it.event.id)),
-    };
-    was_elected && history.took_over_without(broker, record)
 }
 
 fn supports_record(history: &History<'_>, finding: &RecordFinding) -> Option<bool> {
@@ -283,65 +152,16 @@ fn supports_record(history: &History<'_>, finding: &RecordFinding) -> Option<boo
     })
 }
 
-fn supports_outage(
-    history: &History<'_>,
-    finding: &OutageFinding,
-    delays: &[Period],
-) -> Option<bool> {
+fn supports_outage(history: &History<'_>, finding: &OutageFinding) -> Option<bool> {
     Some(match finding {
         OutageFinding::InitialHidden {
             offsets,
             period,
             is_dropped,
         } => start_section::waited(history.run, offsets, *period, *is_dropped),
-        OutageFinding::LeaderLostContact { broker, at, .. } => {
-            history.changes.iter().any(|change| {
-                change.event.at == *at
-                    && change.before.leader == Some(*broker)
-                    && history.session_expired(*broker)
-            })
+        OutageFinding::Because(phase) | OutageFinding::StillStopped(_, phase) => {
+            waits::is_supported(history, phase)?
         }
-        OutageFinding::Because(found) => waits::is_supported(history, found, delays)?,
-        OutageFinding::Delayed { faults, cause, .. } => {
-            let had_fault = |fault| {
-                cause
-                    .periods
-                    .iter()
-                    .any(|it| Window::new(history, it.period()).had_fault(fault))
-            };
-            faults.iter().all(had_fault) && waits::is_supported(history, cause, delays)?
-        }
-        OutageFinding::Faults(faults) => faults.iter().all(|it| history.has_mattered(it, delays)),
-        OutageFinding::StillBlocked {
-            writes,
-            reads,
-            cause,
-            in_sync,
-        } => {
-            let is_counted = matches!(
-                cause.cause,
-                WaitReason::SmallIsr { .. } | WaitReason::HwFrozen { .. }
-            );
-            let mut windows = cause
-                .periods
-                .iter()
-                .map(|it| Window::new(history, it.period()));
-            if is_counted && !windows.any(|it| it.had_isr(|isr| isr.len() == *in_sync)) {
-                return Some(false);
-            }
-
-            let mut lasting = delays.to_vec();
-            lasting.retain(|delay| delay.end.is_none());
-            writes
-                .iter()
-                .chain(reads)
-                .all(|since| lasting.iter().any(|delay| delay.start == *since))
-                && waits::is_supported(history, cause, &lasting)?
-        }
-        OutageFinding::CutOffFromFollowers(brokers) => brokers
-            .iter()
-            .all(|broker| history.was_cut_off_from_replaced_leader(broker)),
-        OutageFinding::MustRecover(repair) => history.must_recover(repair),
         OutageFinding::ShutdownBlocked(brokers) => {
             let points = || {
                 history
@@ -377,15 +197,6 @@ fn supports_outage(
                 &|kind| matches!(*kind, EventKind::BrokerStarted { broker: id, .. } if id == broker),
             )
         }
-        &OutageFinding::TimeoutInOutage { at, timeout } => {
-            let mut events = history.run.events.iter().filter(|event| event.at == at);
-            delays
-                .iter()
-                .any(|outage| outage.start <= at && Some(at) <= outage.end)
-                && events.any(|event| {
-                    timeouts::expiry(history.run, event) == Some((timeout.setting, timeout.value))
-                })
-        }
         // `claims` tests the prediction.
         OutageFinding::OutageAtRefresh { broker, .. } => {
             history.partition_at(history.end()).leader != Some(*broker)
@@ -395,8 +206,7 @@ fn supports_outage(
         OutageFinding::Outage { .. }
         | OutageFinding::Waited { .. }
         | OutageFinding::Durations(..)
-        | OutageFinding::EndsAtRebalance(_)
-        | OutageFinding::WritesStayBlocked(_) => return None,
+        | OutageFinding::OtherOutage { .. } => return None,
         // These restate a result of the core or the fields of an event, and infer no actor.
         OutageFinding::MinIsrUnenforced => return None,
         // These describe the script, the model or a release, and no event.
@@ -463,6 +273,9 @@ fn supports_note(history: &History<'_>, finding: &NoteFinding) -> Option<bool> {
         NoteFinding::AckedByAll => history.acks.iter().any(|ack| {
             ack.acks == Acks::All && history.copies(ack) >= history.partition_at(ack.sent).isr.len()
         }),
+        NoteFinding::AckedByLeader(record) => {
+            history.acks_of(*record).any(|it| it.acks == Acks::Leader)
+        }
         &NoteFinding::AckedWithFewer {
             record,
             copies,

@@ -4,44 +4,22 @@
 //!
 //! Throughout, `next` identifies a state of the run by the event that follows it.
 
-use highwater_core::kafka::cause::{Rule, Value};
+use highwater_core::kafka::cause::Value;
 use highwater_core::kafka::event::{EventKind, Incident, Stop};
 use highwater_core::kafka::ids::{BrokerId, BrokerSet, EventId, Millis};
 use highwater_core::kafka::message::Node;
 use highwater_core::scenario::Action;
 use highwater_summary::answer::Period;
-use highwater_summary::{Candidacy, Exclusion, FollowerFault, Repair, WaitCause, WaitReason};
+use highwater_summary::{Candidacy, Exclusion, FollowerFault, Phase, WaitReason};
 
 use super::elections::is_eligible;
 use super::history::History;
 use super::pauses::highest_min_isr;
 use super::window::Window;
 
-/// Whether a cause fits into one of `periods` and applied during it. `None` if it needs no check.
-pub fn is_supported(history: &History<'_>, found: &WaitCause, periods: &[Period]) -> Option<bool> {
-    // A lost marker is a problem with the data, and is reported even if no client waits.
-    if let WaitReason::MarkerLost { broker, .. } = found.cause {
-        return Some(history.had_led(broker, history.end()));
-    }
-
-    for period in periods {
-        let fits = found.periods.iter().all(|part| {
-            period.start <= part.start && period.end.is_none_or(|end| part.start <= end)
-        });
-        // A cause that ended must have applied by then, even if its outage goes on.
-        let end = period
-            .end
-            .or(found.periods.last().and_then(|last| last.end));
-        if fits
-            && applied_in(
-                &Window::new(history, Period { end, ..*period }),
-                &found.cause,
-            )?
-        {
-            return Some(true);
-        }
-    }
-    Some(false)
+/// Whether the reason of `phase` applied during it. `None` if it needs no check.
+pub fn is_supported(history: &History<'_>, phase: &Phase) -> Option<bool> {
+    applied_in(&Window::new(history, phase.period), &phase.reason)
 }
 
 /// There is no wildcard, so that a new variant must get a check or a reason.
@@ -49,12 +27,6 @@ fn applied_in(window: &Window<'_>, cause: &WaitReason) -> Option<bool> {
     let history = window.history;
     Some(match *cause {
         // The leader and its election.
-        WaitReason::LeaderSession { ref brokers, dead } => brokers.iter().all(|broker| {
-            window.waited_for_session(broker)
-                && window.led_while(broker, |next| {
-                    !dead || history.was_unregistered(broker, next)
-                })
-        }),
         WaitReason::LeaderAway { broker, dead: true } => {
             window.led_while(broker, |next| history.was_unregistered(broker, next))
         }
@@ -65,21 +37,6 @@ fn applied_in(window: &Window<'_>, cause: &WaitReason) -> Option<bool> {
             let is_cut_off = |peer| history.was_link_blocked(peer, broker, next);
             let mut followers = history.partition_at(next).replicas.iter();
             is_cut_off(Node::Controller) && followers.any(|id| is_cut_off(Node::Broker(*id)))
-        }),
-WaitReason::NoSuccessor(broker) => window.waited_for_session(broker) && window.led_while(broker, |next| {
-    let followers = history.partition_at(next).isr.without(broker);
-    followers.iter().all(|id| history.had_fault(id, next) || history.was_unregistered(id, next))
-}),
-        WaitReason::Handover { from, to } => history.elections_of(to).any(|change| {
-            // The window must be a few round trips from the election, or from a later misdirected send.
-            let reach = 10 * history.run.scenario.settings.link_latency.0;
-            let sends = history.since(change.event.id).iter().filter(|event| {
-                matches!(event.kind, EventKind::ProduceSent { to, .. } if to == from)
-            });
-            let is_near = sends.chain([change.event]).any(|met| {
-                window.events.iter().any(|event| event.at.0.abs_diff(met.at.0) <= reach)
-            });
-            change.is_planned_election() && change.before.leader == Some(from) && is_near
         }),
         WaitReason::LateMetadata(broker) => {
             window.led_while(broker, |next| !history.acted_as_leader(broker, next))
@@ -137,7 +94,6 @@ WaitReason::NoSuccessor(broker) => window.waited_for_session(broker) && window.l
         WaitReason::Followers {
             ref brokers,
             fault,
-            removed,
         } => brokers.iter().all(|broker| {
             let was_down = || window.at_some_point(|_, next| history.was_down_at(broker, next));
             let has_fault = match fault {
@@ -146,14 +102,10 @@ WaitReason::NoSuccessor(broker) => window.waited_for_session(broker) && window.l
             };
             window.was_follower(broker)
                 && has_fault
-                && (!removed || window.left_isr(broker))
         }),
         WaitReason::SlowAck(ref slow) => {
             slow.needs >= slow.limit.value
                 && slow.followers.iter().all(|id| window.was_follower(id))
-        }
-        WaitReason::TooFarBehind(ref brokers) => {
-            window.has_rule(Rule::LagMessages) && brokers.iter().all(|id| window.left_isr(id))
         }
         WaitReason::JoiningFollowers(ref brokers) => brokers
             .iter()
@@ -180,17 +132,7 @@ WaitReason::NoSuccessor(broker) => window.waited_for_session(broker) && window.l
         WaitReason::ConsumerCutOff(broker) => window.led_while(broker, |next| {
             history.was_link_blocked(Node::Consumer, broker, next)
         }),
-        WaitReason::WrongLeader { broker, timed_out } => {
-            window.was_not_leader(broker)
-                && (!timed_out || window.has_rule(Rule::ProducerRequestTimeout))
-        }
-        WaitReason::FailedLeader { broker } => {
-            let has_failed = |next| {
-                history.was_unresponsive(broker, next)
-                    || history.was_link_blocked(Node::Controller, broker, next)
-            };
-            window.led_while(broker, has_failed) && window.was_not_leader(broker)
-        }
+        WaitReason::WrongLeader { broker } => window.was_not_leader(broker),
         WaitReason::ProducerAtStaleLeader(broker) => window.at_some_point(|partition, next| {
             let whole_run = Period {
                 start: Millis(0),
@@ -211,35 +153,25 @@ WaitReason::NoSuccessor(broker) => window.waited_for_session(broker) && window.l
         WaitReason::ConsumerConnecting(broker) => {
             window.was_unresponsive_for(Node::Consumer, broker)
         }
-        WaitReason::ConsumerUnanswered {
-            timed_out: true, ..
-        } => window.has_rule(Rule::ConsumerRequestTimeout),
         WaitReason::ConsumerStopped { .. } => {
             window.has(|kind| matches!(kind, EventKind::ConsumerStopped { .. }))
         }
         WaitReason::ConnectionQueue(leader) => window.has(
             |kind| matches!(*kind, EventKind::ProduceQueued { broker, .. } if broker == leader),
         ),
-        WaitReason::Transaction {
-            timed_out: true, ..
-        } => window.has_rule(Rule::TransactionTimeout),
-
         // These restate the core's blocker or a client's own state, and infer no fault of a broker.
         WaitReason::Transaction { .. }
         | WaitReason::HangingTransaction { .. }
         | WaitReason::PreviousTransaction(_)
         | WaitReason::FollowerHw(_)
-        | WaitReason::ConsumerAtStalledFollower(_)
         | WaitReason::ConsumerUnanswered { .. }
         | WaitReason::ConsumerEpochAhead
         | WaitReason::ConsumerFetchWait
         | WaitReason::NextFetch
         | WaitReason::SequenceGap
-        | WaitReason::RetryBackoff
         | WaitReason::Network
         | WaitReason::ProducerQueue => return None,
-        // `is_supported` checks this one.
-        WaitReason::MarkerLost { .. } => return None,
+        WaitReason::MarkerLost { broker, .. } => history.had_led(broker, history.end()),
     })
 }
 
@@ -259,37 +191,6 @@ impl Window<'_> {
                 EventKind::PartitionChanged { before, .. } => before.leader != Some(id),
                 _ => false,
             })
-    }
-
-    /// Whether the broker's session expired, kept its next process from registering, or had run out
-    /// unnoticed when that process registered.
-    fn waited_for_session(&self, id: BrokerId) -> bool {
-        self.events.iter().any(|event| match event.kind {
-            EventKind::BrokerFenced {
-                broker,
-                session_expired: true,
-            }
-            | EventKind::RegistrationRefused { broker, .. } => broker == id,
-            EventKind::BrokerRegistered { broker, .. } if broker == id => {
-                let could_register_at_once = self.history.latest(event.id, |kind| match *kind {
-                    EventKind::BrokerFenced { broker, .. }
-                    | EventKind::ControlledShutdownBegan { broker }
-                        if broker == id =>
-                    {
-                        Some(true)
-                    }
-                    EventKind::BrokerRegistered { broker, .. }
-                    | EventKind::BrokerUnfenced { broker, .. }
-                        if broker == id =>
-                    {
-                        Some(false)
-                    }
-                    _ => None,
-                });
-                could_register_at_once != Some(true)
-            }
-            _ => false,
-        })
     }
 
     /// Whether the ISR matched at some point, in the controller's view or in the leader's.
@@ -330,11 +231,6 @@ impl Window<'_> {
                     .all(|id| needed.contains(id) && has_crashed(id))
                 && needed.without(leader).minus(&partition.elr).is_empty()
         })
-    }
-
-    fn left_isr(&self, broker: BrokerId) -> bool {
-        self.had_isr(|isr| isr.contains(broker))
-            && self.at_some_point(|partition, _| !partition.isr.contains(broker))
     }
 
     fn was_unresponsive_for(&self, client: Node, broker: BrokerId) -> bool {
@@ -385,51 +281,6 @@ impl<'a> History<'a> {
             .iter()
             .rev()
             .find_map(|event| read(&event.kind))
-    }
-
-    /// Whether all that `repair` names is broken when the run ends, and its brokers are just enough
-    /// for min ISR.
-    pub fn must_recover(&self, repair: &Repair) -> bool {
-        let end = self.end();
-        let partition = self.partition_at(end);
-        let min = self.run.last().cluster().controller.effective_min_isr();
-        let named = repair.all_of.union(&repair.some_of);
-        let repaired = partition.replicas.len() - repair.some_of.len() + repair.needed;
-        let is_only_cut_off = |id| {
-            repair.links.iter().any(|(own, _)| *own == id)
-                && !self.was_down_at(id, end)
-                && !self.run.last().simulation.is_unresponsive(id)
-                && !self.was_paused(id, end)
-        };
-        let is_producer_cut_off = |leader| self.was_link_blocked(Node::Producer, leader, end);
-
-        named
-            .iter()
-            .all(|id| self.had_fault(id, end) || self.was_fenced(id, end))
-            && (repaired == min as usize || repair.all_of.len() + repair.needed == 0)
-            && repair
-                .links
-                .iter()
-                .all(|&(id, peer)| self.was_link_blocked(peer, id, end))
-            && repair.healthy.iter().all(is_only_cut_off)
-            && repair.min.is_none_or(|stated| stated == min)
-            && (!repair.controller || self.was_controller_down(end))
-            && (!repair.producer_link || partition.leader.is_some_and(is_producer_cut_off))
-    }
-
-    fn had_fault(&self, id: BrokerId, next: EventId) -> bool {
-        let leader = self.partition_at(next).leader.map(Node::Broker);
-        let mut peers = leader.into_iter().chain([Node::Controller]);
-        let is_shutting_down = self.latest(next, |kind| match *kind {
-            EventKind::ControlledShutdownBegan { broker } if broker == id => Some(true),
-            EventKind::BrokerStopped { broker, .. } if broker == id => Some(false),
-            _ => None,
-        });
-        self.was_down_at(id, next)
-            || is_shutting_down == Some(true)
-            || self.was_unresponsive(id, next)
-            || self.was_paused(id, next)
-            || peers.any(|peer| self.was_link_blocked(peer, id, next))
     }
 
     /// Under ZooKeeper, a fenced leader stays listed until it has a successor.
@@ -533,30 +384,5 @@ impl<'a> History<'a> {
             _ => None,
         });
         latest.unwrap_or(self.run.scenario.settings.unclean_leader_election)
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use highwater_core::scenario::parse;
-    use highwater_core::sim;
-    use highwater_summary::Analysis;
-
-    use super::*;
-
-    #[test]
-    fn the_cause_of_one_outage_does_not_explain_another() {
-        let script = "at 1s kill 1\nat 15s start 1\nat 20s kill 2\nat 40s produce\n";
-        let run = sim::run(&parse(script).unwrap());
-        let history = History::new(&run);
-        let outages = Analysis::of(&run).summary.outages.reads;
-        assert_eq!(outages.len(), 2);
-
-        for own in &outages {
-            for other in &outages {
-                let result = is_supported(&history, &own.causes[0], &[other.period]);
-                assert_eq!(result, Some(own == other), "{own:?} in {other:?}");
-            }
-        }
     }
 }

@@ -2,7 +2,6 @@
 //! rows, and Charts must agree with each other, and with the run's events.
 
 mod cause;
-mod faults;
 mod rows;
 
 use std::collections::BTreeMap;

@@ -5,7 +5,7 @@ use highwater_core::kafka::settings::Acks;
 use highwater_core::scenario::Action;
 use highwater_core::sim::QUORUM_FETCH_TIMEOUT;
 use highwater_i18n::impact::duration;
-use highwater_i18n::{Text, answer, headline, other_clients, say};
+use highwater_i18n::{Text, answer, other_clients, say, timeout};
 use highwater_summary::answer::Availability;
 use highwater_summary::{Part, Severity, Timeout};
 
@@ -127,7 +127,7 @@ fn lasting_problem_cell(
 /// broker's session, so after a controller failover the text names the election as well as the
 /// session timeout.
 fn describe_timeout(text: &Text, run: &SimulatedRun, timeout: Timeout) -> String {
-    let words = headline::describe_timeout(text, &timeout);
+    let words = timeout::describe_timeout(text, &timeout);
     let mut steps = run.run.scenario.steps.iter();
     let has_election = steps.any(|step| step.action == Action::ControllerFailover);
     if has_election && timeout.setting == "broker.session.timeout.ms" {

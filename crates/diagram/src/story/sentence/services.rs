@@ -157,7 +157,6 @@ impl SceneFacts<'_> {
                     .then(|| say!(text, StageTooFewInSync, n, min = *min))
             }
             Followers { brokers, .. }
-            | TooFarBehind(brokers)
             | JoiningFollowers(brokers)
             | RemovalNeededController(brokers) => {
                 let brokers = broker_list(brokers);

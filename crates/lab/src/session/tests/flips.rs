@@ -1,8 +1,10 @@
 //! The reply to a flip, and the short answer around it.
 
 use expect_test::expect;
+use highwater_i18n::entry::describe_forecast;
 use highwater_i18n::{Text, every_language};
 use highwater_summary::answer::Data;
+use highwater_summary::forecast::ForecastSearch;
 
 use super::guidance::flips;
 use super::*;
@@ -35,9 +37,12 @@ fn live_at(script: &str, ms: u64) -> Session {
 }
 
 fn short_answer(session: &Session) -> String {
-    let short = ShortAnswer::for_lab(&Text::english(), session);
+    let text = Text::english();
+    let short = ShortAnswer::for_lab(&text, session);
     let results = short.results.into_iter().map(|(words, _)| words);
-    let lines = results.chain([short.clients, short.reason.join(" ")]);
+    let entries = short.reason.entries.iter().map(|it| it.words(&text));
+    let reason: Vec<String> = entries.chain(short.reason.lines).collect();
+    let lines = results.chain([short.clients, reason.join(" ")]);
     let lines: Vec<String> = lines.filter(|line| !line.is_empty()).collect();
     lines.join(" | ") + "\n"
 }
@@ -168,7 +173,7 @@ fn a_comparison_of_one_toggle_gets_the_reply_about_run_b() {
     assert_eq!(reply(&compared("b.retries=3")), "");
 
     let figure = ShortAnswer::for_figure(&Text::english(), &compared("b.elr=on"));
-    assert_eq!((figure.results.len(), figure.reason.len()), (2, 0));
+    assert_eq!((figure.results.len(), figure.reason.lines.len()), (2, 0));
 }
 
 #[test]
@@ -219,14 +224,14 @@ fn the_result_is_the_worst_tile_or_the_one_that_a_flip_changed() {
         answers += &short_answer(&Session::from_link(&format!("?{query}&v=1")));
     }
     expect![[r#"
-        m2 lost after its ack | Writes and reads: stopped for 10.1 s | Unclean election made broker 2 the leader although it did not have m2. Broker 3 had m2, but it had left the ISR, and ELR was off.
+        m2 lost after its ack | Writes and reads: stopped for 10.1 s | Broker 2 shuts down. With 2 in sync, which meets min.insync.replicas, leader 1 acks m2, which broker 2 never gets. Broker 3 shuts down. Leader 1 crashes. Broker 2 restarts. Broker 3 restarts. The controller declares broker 1 dead (broker.session.timeout.ms = 9 s), and elects broker 2, which is out of sync (unclean election). Broker 2 lacks m2, so that record is lost. Broker 3 has m2, but it no longer counts as in sync, and ELR is off.
         Nothing lost | Writes and reads: stopped for 10.1 s | With ELR on, broker 3 stayed eligible after it left the ISR, and was elected. Nothing is lost.
         Writes: still stopped | Reads: still stopped | With unclean election off, the controller waited rather than elect out-of-sync broker 2. Nothing is lost so far, but writes stay stopped.
-        Writes: stopped for 10.9 s | Reads: up to 10.7 s late | Broker 3 stalled, and writes and reads waited for it to leave the ISR (replica.lag.time.max.ms = 10 s, checked every 5 s).
+        Writes: stopped for 10.9 s | Reads: up to 10.7 s late | Broker 3 stalls. With acks=all, writes wait for broker 3, which still counts as in sync. The leader stops counting broker 3 as in sync (replica.lag.time.max.ms = 10 s, checked every 5 s). Writes resume.
         m1 duplicated | Writes and reads: never stopped | The producer resent a write that was already in the log, and without enable.idempotence the leader cannot recognize a retry.
         No loss up to now | Writes and reads: running | With acks=1, the leader acknowledges a write without waiting for any follower.
-        Writes: stopped for 4 s | Reads: nothing new for 8 s | Writes and reads wait for a new leader, because broker 1 is down. The controller notices only when the broker's session expires (broker.session.timeout.ms).
-        7 records lost | Writes and reads: running | With acks=1, the old leader acknowledged m8–m14 without waiting for its followers, then crashed. Broker 2 had stalled, but was still in the ISR, so it was elected without them.
+        Writes: stopped for 4 s | Reads: nothing new for 8 s | Broker 2 stalls. Reads wait for broker 2, which still counts as in sync. Leader 1 crashes. Nobody leads until the controller notices.
+        7 records lost | Writes and reads: running | Broker 2 stalls. With acks=1, leader 1 acks 7 records, which broker 2 never gets. Reads wait for broker 2, which still counts as in sync. Leader 1 crashes. Nobody leads until the controller notices. The controller declares broker 1 dead (broker.session.timeout.ms = 9 s), and elects broker 2. Broker 2 still counts as in sync, but lacks 7 acked records, so those records are lost. Broker 3 has 7 of them, but the controller compares no logs. Writes and reads resume.
         m2 lost after its ack | Nothing lost | With ELR on, broker 3 stayed eligible after it left the ISR, and was elected. Nothing is lost.
         Data: unknown (the script has errors)
     "#]].assert_eq(&answers);
@@ -236,12 +241,10 @@ fn the_result_is_the_worst_tile_or_the_one_that_a_flip_changed() {
 fn a_list_of_faults_never_stands_alone() {
     let session = open("at 0 produce\nat 1s kill 2,3\nat 15s produce");
     let figure = ShortAnswer::for_figure(&Text::english(), &session);
-    expect![
-        "Only 1 broker is in sync, and min.insync.replicas=2 rejects writes until there are 2."
-    ]
-    .assert_eq(&figure.reason.join(" "));
+    let reason = figure.reason.lines.join(" ");
+    assert!(reason.contains("Writes need 2 in sync"), "{reason}");
     expect![[r#"
-        Writes: still stopped | Reads: nothing new becomes readable | Brokers 2 and 3 crashed. Only 1 broker is in sync, and min.insync.replicas=2 rejects writes until there are 2.
+        Writes: still stopped | Reads: nothing new becomes readable | Brokers 2 and 3 crash. With acks=all, writes wait for brokers 2 and 3, which still count as in sync. The controller declares brokers 2 and 3 dead (broker.session.timeout.ms = 9 s). Writes need 2 in sync (min.insync.replicas), and only 1 is.
     "#]].assert_eq(&short_answer(&session));
 }
 
@@ -249,7 +252,7 @@ fn a_list_of_faults_never_stands_alone() {
 fn the_reason_is_about_an_endless_outage_rather_than_a_duplicate() {
     let session = open("set retries=3\nat 0 produce lose=response\nat 40s kill 1,2,3");
     expect![[r#"
-        Writes: still stopped | Reads: still stopped | Brokers 1, 2 and 3 crashed. Nobody leads: the controller waits for each of brokers 2 and 3, because the whole ELR crashed.
+        Writes: still stopped | Reads: still stopped | Brokers 1, 2 and 3 crash. Nobody leads until the controller notices. The controller declares brokers 1, 2 and 3 dead (broker.session.timeout.ms = 9 s). Nobody leads: the controller waits for each of brokers 2 and 3, because the whole ELR crashed. The producer resent a write that was already in the log, and without enable.idempotence the leader cannot recognize a retry.
     "#]].assert_eq(&short_answer(&session));
 }
 
@@ -309,10 +312,10 @@ fn a_result_that_the_flip_left_alone_keeps_its_own_cause() {
         answers += &short_answer(&session);
     }
     expect![[r#"
-        Still 13 records lost | Writes: stopped for 8.1 s · Reads: nothing new for 57 s | With acks=1, the old leader acknowledged m7–m19 without waiting for its followers, then crashed. With min.insync.replicas=1, just 1 in-sync broker was enough to commit records. New records become readable.
-        Still 13 records lost | Writes: running · Reads: nothing new for 42 s | With acks=1, the old leader acknowledged m7–m19 without waiting for its followers, then crashed. Those records were never committed, because brokers 2 and 3 had not fetched them.
-        Still 13 records lost | Writes: stopped for 8.1 s · Reads: nothing new becomes readable | With acks=1, the old leader acknowledged m7–m19 without waiting for its followers, then crashed. Those records were never committed, because brokers 2 and 3 had not fetched them.
-        Still 20 records lost | Writes: stopped for 9.5 s · Reads: nothing new for 14.5 s | Unclean election made broker 2 the leader although it did not have m9–m18. With acks=1, the producer waits for the leader's ack. The producer gets acks.
+        Still 13 records lost | Writes: stopped for 8.1 s · Reads: nothing new for 57 s | The controller declares broker 1 dead, and elects broker 2. Broker 2 still counts as in sync, but lacks 13 acked records, so those records are lost (acks=1). With min.insync.replicas=1, just 1 in-sync broker was enough to commit records. New records become readable.
+        Still 13 records lost | Writes: running · Reads: nothing new for 42 s | Brokers 2 and 3 stall. With acks=1, leader 1 acks 13 records, which broker 2 never gets. Reads wait for brokers 2 and 3, which still count as in sync. Leader 1 crashes. Nobody leads until the controller notices. Broker 2 fetches again. The controller declares broker 1 dead (broker.session.timeout.ms = 9 s), and elects broker 2. Broker 2 still counts as in sync, but lacks 13 acked records, so those records are lost. Writes resume. Reads wait for broker 3, which still counts as in sync.
+        Still 13 records lost | Writes: stopped for 8.1 s · Reads: nothing new becomes readable | Brokers 2 and 3 stall. With acks=1, leader 1 acks 13 records, which broker 2 never gets. Leader 1 crashes. Broker 2 fetches again. The controller declares broker 1 dead (broker.session.timeout.ms = 9 s), and elects broker 2. Broker 2 still counts as in sync, but lacks 13 acked records, so those records are lost. Reads are still held up at the end. New records stay hidden until 2 are in sync (min.insync.replicas).
+        Still 20 records lost | Writes: stopped for 9.5 s · Reads: nothing new for 14.5 s | The controller declares broker 1 dead, and elects broker 2, which is out of sync (unclean election). Broker 2 lacks 20 acked records, so those records are lost (acks=1). With acks=1, the producer waits for the leader's ack. The producer gets acks.
     "#]].assert_eq(&answers);
 }
 
@@ -322,14 +325,24 @@ fn a_lasting_outage_is_not_blamed_on_the_lesser_of_two_faults() {
         "set client=java acks=0 elr=off\nat 0 traffic every 500ms for 60s\nat 10s stop 2\nat 12s kill 1",
     );
     expect![[r#"
-        Writes: stopped for 7.1 s | Reads: nothing new becomes readable | Broker 1 crashed at 12 s, and writes and reads waited for the controller to notice (broker.session.timeout.ms = 9 s). Only 1 broker is in sync, and min.insync.replicas=2 hides new records until there are 2.
-    "#]].assert_eq(&short_answer(&session));
+        Reads: nothing new becomes readable | Writes: stopped for 7.1 s | Broker 2 shuts down. Leader 1 crashes. Nobody leads until the controller notices. The controller declares broker 1 dead (broker.session.timeout.ms = 9 s), and elects broker 3. New records stay hidden until 2 are in sync (min.insync.replicas).
+    "#]]
+    .assert_eq(&short_answer(&session));
 }
 
 #[test]
-fn no_repair_is_named_while_a_member_of_the_isr_has_failed_unnoticed() {
+fn a_repair_includes_a_member_of_the_isr_that_has_failed_unnoticed() {
     let script =
         "set client=java min.isr=3\nat 0 traffic every 500ms for 60s\nat 10s kill 1\nat 20s kill 3";
-    assert!(short_answer(&live_at(script, 19_500)).contains("Broker 1 must come back"));
-    assert!(!short_answer(&live_at(script, 22_000)).contains("must come back"));
+    let repair = |at| {
+        let (text, session) = (Text::english(), live_at(script, at));
+        let (run, wait) = (session.result(), session.open_wait(&text).unwrap());
+        let forecast = ForecastSearch::new(&run.script, &run.run, wait).finish();
+        describe_forecast(&text, &forecast.unwrap())
+    };
+    assert_eq!(repair(19_500), "To write again, restart broker 1.");
+    assert_eq!(
+        repair(22_000),
+        "To write again, restart broker 1 and then restart broker 3."
+    );
 }

@@ -12,8 +12,9 @@ use super::guidance::flips;
 use super::live::{RUNNING_CLUSTER_SCRIPT, playing_from};
 use super::live_properties::{SCRIPTS, click};
 use super::{at, set};
+use crate::cause::Cause;
 use crate::export::{Export, ExportOptions};
-use crate::session::present::{Present, PresentCause};
+use crate::session::present::Present;
 use crate::session::{Command, Session, library, views};
 use crate::short_answer::ShortAnswer;
 use crate::snippet::{Embed, EmbedForm};
@@ -55,8 +56,7 @@ fn assert_same_present(sent: &Session, opened: &Session, link: &str) {
             let rows = sent.row_context(result, Parts::ALL);
             (
                 Part::ALL.map(|part| present.tile(part)),
-                PresentCause::all(result, now.at),
-                present.cause(),
+                Cause::in_full(&text, result, Some(now)),
                 rows.map(|context| result.record_snapshot(now, &context)),
                 timeline,
             )

@@ -1,11 +1,16 @@
-//! The line under the live tiles, and the caption.
+//! The cause during live play, and the caption.
 
+use expect_test::expect_file;
 use highwater_i18n::answer::format_part;
+use highwater_i18n::entry::describe_forecast;
 use highwater_i18n::{Text, every_language};
 use highwater_summary::Part;
+use highwater_summary::forecast::{ForecastSearch, OpenWait};
 
 use super::at;
 use super::one_account::incident;
+use crate::cause::Cause;
+use crate::session::Session;
 use crate::session::present::Present;
 
 const PAUSED: &str = "at 4.3s pause-fetch 3";
@@ -14,186 +19,61 @@ const NO_LEADER: &str =
     "at 3.1s stop 2 / at 7.1s stop 3 / at 16s kill 1 / at 27s start 2 no-wait / at 40s start 3";
 const EARLY_ACKS: &str = "at 3.5s pause-fetch 2 / at 4.7s pause-fetch 3 / at 8.2s kill 1";
 
-/// Settings, steps, a time in ms, and the English line then.
-const LINES: &[(&str, &str, u64, &str)] = &[
-    (
-        "",
-        PAUSED,
-        4_000,
-        "With acks=all, the leader acknowledges a write once every in-sync replica has it.",
-    ),
-    ("", PAUSED, 4_900, ""),
-    (
-        "",
-        TWO_STOPPED,
-        6_800,
-        "Broker 2 is shut down, and has missed 7 records. Writes go on with 2 replicas in sync.",
-    ),
-    (
-        "acks=1 min.isr=1",
-        TWO_STOPPED,
-        7_400,
-        "Broker 2 is shut down, and has missed 8 records. Broker 3 is shut down. \
-         Writes go on with 1 replica in sync.",
-    ),
+/// Settings, steps and a time in ms.
+const MOMENTS: &[(&str, &str, u64)] = &[
+    ("", PAUSED, 4_000),
+    ("", PAUSED, 4_900),
+    ("", TWO_STOPPED, 6_800),
+    ("acks=1 min.isr=1", TWO_STOPPED, 7_400),
     (
         "",
         "at 5.2s kill 1 / at 20s start 1 / at 30.2s stop 1",
         30_800,
-        "Broker 2 leads now, elected from the ISR. \
-         Broker 1 is shut down, and has missed 1 record. Writes go on with 2 replicas in sync.",
     ),
-    (
-        "",
-        "at 3.1s kill-controller",
-        6_800,
-        "The controller is down. Writes go on with 3 replicas in sync.",
-    ),
-    (
-        "",
-        PAUSED,
-        22_800,
-        "Writes and reads wait for broker 3, which has stalled and no longer tells the leader what it has: acks=all needs every in-sync replica. \
-         The leader removes it from the ISR after replica.lag.time.max.ms.",
-    ),
-    (
-        "acks=1",
-        PAUSED,
-        22_800,
-        "Reads wait for broker 3, which has stalled and no longer tells the leader what it has: every in-sync replica must confirm a record first. \
-         The leader removes it from the ISR after replica.lag.time.max.ms.",
-    ),
-    (
-        "",
-        "at 2.7s slow-fetch 3 10s",
-        20_000,
-        "Writes and reads wait for broker 3, which is slow to confirm new records: acks=all needs every in-sync replica.",
-    ),
-    (
-        "",
-        "at 5.2s kill 1",
-        9_000,
-        "Writes and reads wait for a new leader, because broker 1 is down. \
-         The controller notices only when the broker's session expires (broker.session.timeout.ms).",
-    ),
-    (
-        "version=2.8 acks=all",
-        "at 5.2s isolate 1",
-        9_000,
-        "Writes and reads wait for a new leader, because broker 1 is cut off. \
-         The controller notices only when the broker's session expires (zookeeper.session.timeout.ms).",
-    ),
-    (
-        "",
-        "at 5.2s kill 1",
-        20_000,
-        "Broker 2 leads now, elected from the ISR. \
-         Broker 1 crashed at 5.2 s, and writes waited for the controller to notice (broker.session.timeout.ms = 9 s).",
-    ),
-    (
-        "",
-        "at 3.2s pause-fetch 2 / at 10.2s kill 1",
-        24_000,
-        "Broker 2 was elected despite its stall, because it was still in the ISR; a leader need not fetch. \
-         Broker 2 stalled at 3.2 s, and writes and reads waited for it, because it was in the ISR. \
-         Broker 1 crashed at 10.2 s, and writes waited for the controller to notice (broker.session.timeout.ms = 9 s).",
-    ),
-    (
-        "",
-        TWO_STOPPED,
-        15_000,
-        "Only 1 broker is in sync, and min.insync.replicas=2 rejects writes until there are 2, so \
-         nothing new can be read. Broker 2 or 3 must come back.",
-    ),
-    (
-        "min.isr=3",
-        TWO_STOPPED,
-        15_000,
-        "Only 1 broker is in sync, and min.insync.replicas=3 rejects writes until there are 3, so \
-         nothing new can be read. Brokers 2 and 3 must come back.",
-    ),
-    (
-        "acks=1",
-        TWO_STOPPED,
-        15_000,
-        "Only 1 broker is in sync, and min.insync.replicas=2 hides new records until there are 2. \
-         Broker 2 or 3 must come back.",
-    ),
-    (
-        "",
-        NO_LEADER,
-        30_000,
-        "Nobody leads: the controller waits for broker 3, which was in sync (ELR). Broker 2 is \
-         up, but may lack committed records, and unclean election is off.",
-    ),
-    (
-        "",
-        "at 5.2s isolate 1",
-        22_000,
-        "Broker 2 leads now, but both clients still wait for broker 1, which still acts as the leader. \
-         The producer waits until its attempt times out (request.timeout.ms). \
-         The consumer moves at its next metadata refresh (metadata.max.age.ms).",
-    ),
-    (
-        "acks=1",
-        "at 5.2s isolate 1",
-        22_000,
-        "Broker 1 does not know that it was replaced, and the writes that it still acknowledges alone (acks=1) are lost. \
-         Broker 2 leads now, but the consumer still waits for broker 1, which still acts as the leader. \
-         The consumer moves at its next metadata refresh (metadata.max.age.ms).",
-    ),
-    (
-        "acks=1",
-        "at 3.5s pause-fetch 2 / at 8.2s kill 1",
-        80_000,
-        "With acks=1, the old leader acknowledged m8–m16 without waiting for its followers, then \
-         crashed. Broker 2 had stalled, but was still in the ISR, so it was elected without them. \
-         Those records were never committed, because broker 2 had not fetched them.",
-    ),
+    ("", "at 3.1s kill-controller", 6_800),
+    ("", PAUSED, 22_800),
+    ("acks=1", PAUSED, 22_800),
+    ("", "at 2.7s slow-fetch 3 10s", 20_000),
+    ("", "at 5.2s kill 1", 9_000),
+    ("version=2.8 acks=all", "at 5.2s isolate 1", 9_000),
+    ("", "at 5.2s kill 1", 20_000),
+    ("", "at 3.2s pause-fetch 2 / at 10.2s kill 1", 24_000),
+    ("", TWO_STOPPED, 15_000),
+    ("min.isr=3", TWO_STOPPED, 15_000),
+    ("acks=1", TWO_STOPPED, 15_000),
+    ("", NO_LEADER, 30_000),
+    ("", "at 5.2s isolate 1", 22_000),
+    ("acks=1", "at 5.2s isolate 1", 22_000),
+    ("acks=1", "at 3.5s pause-fetch 2 / at 8.2s kill 1", 80_000),
+    ("", "at 5s stop 1", 9_000),
+    ("", NO_LEADER, 55_000),
 ];
 
-#[test]
-fn the_line_gives_the_present_cause_and_what_ends_it() {
-    let text = Text::english();
-    for &(settings, steps, ms, expected) in LINES {
-        let session = incident(settings, steps);
-        let line = text.sentences(Present::new(&text, session.result(), at(ms)).cause());
-        assert_eq!(line, expected, "{settings} / {steps} at {ms} ms");
-    }
+/// The list at a time of live play, and its forecast.
+fn lines(text: &Text, session: &Session, ms: u64) -> String {
+    let run = session.result();
+    let cause = Cause::of_result(text, run, Some(at(ms)), Part::Data);
+    let wait = OpenWait::in_live_play(&Present::new(text, run, at(ms)).entries().entries);
+    let forecast = wait.and_then(|it| ForecastSearch::new(&run.script, &run.run, it).finish());
+
+    let entries = cause
+        .entries
+        .iter()
+        .map(|it| format!("{}  {}", it.time(), it.words(text)));
+    let lines = entries
+        .chain(cause.lines.clone())
+        .chain(forecast.map(|it| describe_forecast(text, &it)));
+    lines.collect::<Vec<_>>().join("\n")
 }
 
 #[test]
-fn the_line_explains_the_latest_election_until_another_outage() {
-    let text = Text::english();
-    let unclean =
-        "at 3.1s stop 2 / at 3.2s stop 3 / at 16s kill 1 / at 27s start 2 / at 30s start 3";
-    let later_outage = "at 3s stop 1 / at 10s pause-fetch 3 / at 15s resume-fetch 3";
-    for (settings, steps, ms, beginning) in [
-        ("", "at 5s stop 1", 4_000, "With acks=all"),
-        (
-            "",
-            "at 5s stop 1",
-            9_000,
-            "Broker 2 leads now, after a planned handover",
-        ),
-        ("", later_outage, 20_000, "Broker 3 stalled"),
-        (
-            "",
-            NO_LEADER,
-            55_000,
-            "Broker 3 leads now, elected from the ELR",
-        ),
-        (
-            "unclean=true elr=off",
-            unclean,
-            45_000,
-            "Broker 2 leads now, after an unclean election",
-        ),
-    ] {
-        let session = incident(settings, steps);
-        let line = text.sentences(Present::new(&text, session.result(), at(ms)).cause());
-        assert!(line.starts_with(beginning), "{steps}: {line}");
-    }
+fn the_list_has_the_present_incident_and_what_ends_it() {
+    let describe = |&(settings, steps, ms): &(&str, &str, u64)| {
+        let lines = lines(&Text::english(), &incident(settings, steps), ms);
+        format!("# At {ms} ms of: {settings} / {steps}\n{lines}\n")
+    };
+    let all: Vec<String> = MOMENTS.iter().map(describe).collect();
+    expect_file!["present_cause.txt"].assert_eq(&all.join("\n"));
 }
 
 #[test]
@@ -248,11 +128,12 @@ fn every_language_names_the_same_brokers_and_settings() {
             .filter(is_fact)
             .collect::<std::collections::BTreeSet<_>>()
     };
-    for &(settings, steps, ms, english) in test_sample::of(LINES) {
+    for &(settings, steps, ms) in test_sample::of(MOMENTS) {
         let session = incident(settings, steps);
+        let english = lines(&Text::english(), &session, ms);
         for text in every_language() {
-            let line = text.sentences(Present::new(&text, session.result(), at(ms)).cause());
-            assert_eq!(facts(&line), facts(english), "{line}");
+            let line = lines(&text, &session, ms);
+            assert_eq!(facts(&line), facts(&english), "{line}");
         }
     }
 }
@@ -260,11 +141,10 @@ fn every_language_names_the_same_brokers_and_settings() {
 #[test]
 fn the_line_changes_only_with_the_cause() {
     let text = Text::english();
-    for (settings, steps) in [("", PAUSED), ("acks=1", "at 5.2s isolate 1")] {
+    for (settings, steps) in [("", PAUSED), ("acks=1", TWO_STOPPED)] {
         let session = incident(settings, steps);
-        let line = |tick: u64| {
-            text.sentences(Present::new(&text, session.result(), at(tick * 100)).cause())
-        };
+        let line =
+            |tick: u64| Cause::of_result(&text, session.result(), Some(at(tick * 100)), Part::Data);
         assert!((160..400).all(|tick| line(tick) == line(160)), "{steps}");
     }
 }

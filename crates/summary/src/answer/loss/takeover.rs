@@ -5,13 +5,13 @@
 
 use highwater_core::kafka::cause::{Quantity, Rule};
 use highwater_core::kafka::event::{Event, EventKind, Incident, Stop};
-use highwater_core::kafka::ids::{BrokerId, BrokerSet, EventId, Offset};
+use highwater_core::kafka::ids::{BrokerId, EventId, Offset};
 
 use super::holdings::Holdings;
-use super::was_replaced;
+use super::{LossCause, MissingBecause, was_replaced};
 use crate::cause::Exclusion;
 use crate::facts::Facts;
-use crate::finding::{LossFinding, Records, Succession};
+use crate::finding::Records;
 use crate::index::{Election, ElectionKind};
 
 #[derive(Clone, Copy, PartialEq)]
@@ -51,78 +51,39 @@ impl Takeover {
         takeovers
     }
 
-    /// Whether the leader won an election of this kind.
-    pub fn is(self, kind: ElectionKind) -> bool {
-        self.election.is_some_and(|election| election.kind == kind)
-    }
-
-    pub fn succession(self, facts: Facts<'_>) -> Succession {
-        let Some(election) = self.election else {
-            return Succession::Failover;
-        };
-        let status = facts.index.status_after_events(election.event.0);
-        match (election.kind, &facts.event(election.event).kind) {
-            (ElectionKind::Handover, EventKind::PartitionChanged { reason, .. }) => {
-                Succession::Planned((*reason).into())
-            }
-            (ElectionKind::FromIsr, _) if status.paused.contains(self.leader) => {
-                Succession::Stalled
-            }
-            _ => Succession::Failover,
-        }
-    }
-
-    /// Finds why the leader lacks `records`, the first of which was at `offset` from the event
-    /// `since` on. The result is never empty.
+    /// Finds why the leader lacks the record at `offset`, and the event that decided its loss.
+    /// `events` lead from its append to this takeover. The leader `had_it` if its log ever did.
     pub fn explain(
         self,
         facts: Facts<'_>,
-        since: EventId,
+        events: &[Event],
         offset: Offset,
-        records: Records,
-    ) -> Vec<LossFinding> {
+        had_it: bool,
+    ) -> (LossCause, EventId) {
+        if let Some(damage) = last_copy_destroyed(facts, events, offset) {
+            return (LossCause::NoCopyLeft, damage);
+        }
+
         let leader = self.leader;
-        let events = &facts.run.events[since.0 as usize..self.event.0 as usize];
-        if let Some(destroyed) = without_any_copy(facts, events, offset) {
-            return vec![destroyed];
-        }
+        let in_sync = self
+            .election
+            .is_some_and(|it| matches!(it.kind, ElectionKind::FromIsr | ElectionKind::Handover));
+        let last_damage = || {
+            events
+                .iter()
+                .rev()
+                .find_map(|it| damage(it, leader, offset))
+        };
+        let why = if had_it && let Some(damage) = last_damage() {
+            damage
+        } else if in_sync && events.iter().any(|it| joins_without(it, leader, offset)) {
+            MissingBecause::JoinedAtStaleHw
+        } else {
+            MissingBecause::NotFetched { in_sync }
+        };
 
-        let damage = events
-            .iter()
-            .rev()
-            .find_map(|event| damage_finding(event, leader, offset));
-        if !self.is(ElectionKind::Unclean) {
-            let join = events.iter().any(|it| joins_without(it, leader, offset));
-            let cause = damage.or(join.then_some(LossFinding::JoinedAtStaleHw(leader)));
-            return vec![cause.unwrap_or(LossFinding::LeaderLacked(leader))];
-        }
-
-        // Damage to the log of a broker from outside the ISR matters only if that log once had the
-        // record.
-        let had_record = events.iter().any(|event| match event.kind {
-            EventKind::Appended { broker, leo, .. }
-            | EventKind::Truncated {
-                broker, from: leo, ..
-            } => broker == leader && leo > offset,
-            _ => false,
-        });
-        let mut causes = Vec::new();
-        if had_record {
-            causes.extend(damage);
-        }
-
-        let initial = facts
-            .verdict
-            .lost_initial
-            .iter()
-            .find(|lost| self.leo <= lost.start)
-            .cloned();
-        causes.push(LossFinding::UncleanLoss {
-            broker: leader,
-            records,
-            initial,
-        });
-        causes
+        let decided = self.election.map_or(self.event, |it| it.event);
+        (LossCause::NewLeaderLacks(leader, why), decided)
     }
 
     /// Says why a broker that had some of the `lost` records did not win the election.
@@ -131,7 +92,7 @@ impl Takeover {
         facts: Facts<'_>,
         holdings: &Holdings,
         lost: &[u64],
-    ) -> Option<LossFinding> {
+    ) -> Option<(Exclusion, Records)> {
         let election = self.election?.event;
         let holders = |record: &u64| holdings.holders(*record, election);
         let mut records = lost.to_vec();
@@ -140,7 +101,7 @@ impl Takeover {
         let rivals = holders(records.first()?);
         let exclusion = Exclusion::from_election(facts, facts.event(election), &rivals)?;
         records.retain(|record| holders(record).contains(exclusion.broker));
-        Some(LossFinding::PassedOver { records, exclusion })
+        Some((exclusion, records))
     }
 }
 
@@ -159,45 +120,42 @@ fn joins_without(event: &Event, follower: BrokerId, offset: Offset) -> bool {
             .is_some_and(|(leo, start)| (leo..start).contains(&offset))
 }
 
-/// No election is to blame if `events` had left no log that reaches `offset`.
-pub fn without_any_copy(facts: Facts<'_>, events: &[Event], offset: Offset) -> Option<LossFinding> {
-    let mut wiped = BrokerSet::new();
-    let mut unflushed = BrokerSet::new();
+/// The lost disk or power failure among `events` that left no log with `offset`, if there was one.
+pub fn last_copy_destroyed(facts: Facts<'_>, events: &[Event], offset: Offset) -> Option<EventId> {
     let state = facts.run.at(facts.run.after(events.last()?.id));
+    let mut last = None;
     for broker in &state.cluster().brokers {
         let mut latest_first = events.iter().rev();
-        match latest_first.find_map(|event| damage_finding(event, broker.id, offset)) {
+        match latest_first.find_map(|it| Some((damage(it, broker.id, offset)?, it.id))) {
             _ if broker.leo() > offset => return None,
-            Some(LossFinding::DiskWiped(id)) => wiped.insert(id),
-            Some(LossFinding::PowerLoss(id)) => unflushed.insert(id),
-            Some(_) => return None,
-            None => continue,
-        };
+            Some((MissingBecause::TruncatedToHw(_), _)) => return None,
+            found => last = last.max(found.map(|(_, event)| event)),
+        }
     }
-    (wiped.len() + unflushed.len() > 0).then_some(LossFinding::NoCopyLeft { wiped, unflushed })
+    last
 }
 
 /// Reports a disk wipe, a power loss or a truncation to the HW that left the log of `owner` without
 /// `offset`.
-fn damage_finding(event: &Event, owner: BrokerId, offset: Offset) -> Option<LossFinding> {
+fn damage(event: &Event, owner: BrokerId, offset: Offset) -> Option<MissingBecause> {
     match event.kind {
         EventKind::Incident {
             broker,
             what: Incident::DiskWiped,
-        } if broker == owner => Some(LossFinding::DiskWiped(broker)),
+        } if broker == owner => Some(MissingBecause::DiskWiped),
         EventKind::BrokerStopped {
             broker,
             how: Stop::PowerLoss(_),
             leo,
             ..
-        } if broker == owner && leo <= offset => Some(LossFinding::PowerLoss(broker)),
+        } if broker == owner && leo <= offset => Some(MissingBecause::PowerLoss),
         EventKind::Truncated {
             broker, from, to, ..
         } if broker == owner
             && (to..from).contains(&offset)
             && event.cause.rule == Rule::TruncateToHw =>
         {
-            Some(LossFinding::TruncatedToHw(broker))
+            Some(MissingBecause::TruncatedToHw(event.id))
         }
         _ => None,
     }

@@ -116,9 +116,9 @@ fn explain_writes(pair: Pair<'_>, trouble: Trouble) -> Option<Mechanism> {
 
 fn awaited_followers(reason: &WaitReason) -> Option<&BrokerSet> {
     match reason {
-        WaitReason::Followers { brokers, .. }
-        | WaitReason::TooFarBehind(brokers)
-        | WaitReason::RemovalNeededController(brokers) => Some(brokers),
+        WaitReason::Followers { brokers, .. } | WaitReason::RemovalNeededController(brokers) => {
+            Some(brokers)
+        }
         _ => None,
     }
 }

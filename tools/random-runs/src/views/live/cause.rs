@@ -1,84 +1,98 @@
-//! Checks the line under the live tiles: that it is there, that it holds, that it knows nothing of
-//! later steps, and that the timer or repair which it names ends its cause.
+//! Checks the entries of live play: that a wait or a loss has one, that its reason holds, and that it
+//! knows nothing of later steps.
 
 use std::sync::Arc;
 
-use highwater_core::kafka::broker::{Broker, Process};
+use highwater_core::kafka::broker::Process;
 use highwater_core::kafka::event::EventKind;
-use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis};
+use highwater_core::kafka::ids::{BrokerId, Millis};
 use highwater_core::kafka::message::Node;
 use highwater_core::kafka::settings::Acks;
 use highwater_core::scenario::{Action, Scenario, Step, When};
 use highwater_core::sim::{Instant, Simulation};
 use highwater_i18n::Text;
 use highwater_lab::session::RunResult;
-use highwater_lab::session::present::{Ending, Present, PresentCause};
-use highwater_summary::prevention::Traffic;
-use highwater_summary::{LONG_WAIT, Part, Service, ServiceState, Severity, WaitReason};
+use highwater_lab::session::present::Present;
+use highwater_summary::entry::EntryEffect;
+use highwater_summary::results::Harm;
+use highwater_summary::{LONG_WAIT, Service, ServiceState, WaitReason};
 
-use super::faults::check_harmless_faults;
 use super::sampled_times;
 use crate::Case;
 
-/// The time for the messages that follow a timer.
+/// The time for the messages that are under way.
 const TRANSIT: Millis = Millis(2_500);
-/// The time for a repaired broker to outlive its old session, register and catch up.
-const RECOVERY: Millis = Millis(40_000);
 
-/// Returns the number of causes and harmless faults that were checked.
+/// Returns the number of reasons that were checked.
 ///
 /// # Errors
 ///
-/// Fails at the first line that is missing, false or dependent on a later step.
+/// Fails at the first entry that is missing, false or dependent on a later step.
 pub fn check_present_causes(case: &Case) -> Result<u64, String> {
     if case.run().cut_off {
         return Ok(0);
     }
 
     let result = RunResult::of(case);
-    let mut checked: Vec<PresentCause> = Vec::new();
-    let mut harmless = 0;
+    let mut checked: Vec<(Service, &WaitReason)> = Vec::new();
     for now in sampled_times(&result) {
-        let causes = PresentCause::all(&result, now);
         let at = |why: String| format!("a present cause {why}, at {now}");
-        check_presence(&result, &causes, now).map_err(at)?;
-        harmless += u64::from(check_harmless_faults(&result, now).map_err(at)?);
+        check_entries(&result, now).map_err(at)?;
 
-        let state = result.run.at(Instant::end_of(now));
-        for cause in causes {
-            if !holds(&cause.reason, &state.simulation) {
-                return Err(at(format!("does not hold: {cause:?}")));
+        for service in Service::BOTH
+            .into_iter()
+            .filter(|it| has_waited(&result, *it, now))
+        {
+            let Some(reason) = result.summary.waits.at(service, now).map(|it| &it.by) else {
+                continue;
+            };
+            if !holds(reason, &result.run.at(Instant::end_of(now)).simulation) {
+                return Err(at(format!("does not hold: {reason:?}")));
             }
-            // The other checks need further runs.
-            if !checked.contains(&cause) {
-                check_without_later_steps(&result, &cause, &state.simulation, now).map_err(at)?;
-                checked.push(cause);
+            // This check needs another run.
+            if !checked.contains(&(service, reason)) {
+                check_without_later_steps(&result, service, reason, now).map_err(at)?;
+                checked.push((service, reason));
             }
         }
     }
-    Ok(checked.len() as u64 + harmless)
+    Ok(checked.len() as u64)
 }
 
-fn check_presence(result: &RunResult, causes: &[PresentCause], now: Millis) -> Result<(), String> {
-    let text = Text::english();
-    let present = Present::new(&text, result, Instant::end_of(now));
-    for (part, service, other) in [
-        (Part::Writes, Service::Writes, Traffic::Reads),
-        (Part::Reads, Service::Reads, Traffic::Writes),
-    ] {
-        let tile = present.tile(part);
-        let has_waited = match result.history().state(service, now) {
-            ServiceState::Delayed(time) | ServiceState::Stopped(time) => time >= LONG_WAIT,
-            ServiceState::Running | ServiceState::AtReplacedLeader(_) => false,
-        };
-        if has_waited && causes.iter().all(|cause| cause.traffic == other) {
-            return Err(format!("is missing beside {tile:?}"));
-        }
+fn has_waited(result: &RunResult, service: Service, now: Millis) -> bool {
+    match result.history().state(service, now) {
+        ServiceState::Delayed(time) | ServiceState::Stopped(time) => time >= LONG_WAIT,
+        ServiceState::Running | ServiceState::AtReplacedLeader(_) => false,
+    }
+}
+
+fn check_entries(result: &RunResult, now: Millis) -> Result<(), String> {
+    let instant = Instant::end_of(now);
+    let all = Present::new(&Text::english(), result, instant).entries();
+    if all.entries.iter().any(|entry| entry.at > now) {
+        return Err("lies in the future".to_owned());
     }
 
-    let data = present.tile(Part::Data);
-    if data.severity == Severity::Loss && present.describe_losses(1).is_empty() {
-        return Err(format!("is missing beside {data:?}"));
+    let counts = all.effects().filter_map(|effect| match effect {
+        EntryEffect::Lost(loss) => Some(loss.count()),
+        _ => None,
+    });
+    let harms = result.results(Some(instant)).harms;
+    if counts.sum::<u64>() != harms.count(Harm::Lost) + harms.count(Harm::MarkerLost) {
+        return Err("counts other losses than the tile".to_owned());
+    }
+
+    // Queueing, transit and back-off are told only if there is no other reason.
+    let incident = all.of_latest_incident();
+    for service in Service::BOTH
+        .into_iter()
+        .filter(|it| has_waited(result, *it, now))
+    {
+        let period = result.summary.waits.at(service, now);
+        let period = period.filter(|it| now.since(it.start) >= LONG_WAIT && !it.by.is_incidental());
+        if period.is_some() && incident.phases(service).all(|it| it.period.end.is_some()) {
+            return Err(format!("is missing beside {period:?}"));
+        }
     }
     Ok(())
 }
@@ -169,39 +183,22 @@ fn holds(reason: &WaitReason, simulation: &Simulation) -> bool {
         WaitReason::ConsumerCutOff(broker) => {
             is_leader(broker) && is_blocked(Node::Consumer, broker)
         }
-        // The other reasons have the final answer's words, which `findings` checks.
+        // `findings` checks the other reasons.
         _ => true,
     }
 }
 
 fn check_without_later_steps(
     result: &RunResult,
-    cause: &PresentCause,
-    simulation: &Simulation,
+    service: Service,
+    reason: &WaitReason,
     now: Millis,
 ) -> Result<(), String> {
-    let service = match cause.traffic {
-        Traffic::Reads => Service::Reads,
-        Traffic::Writes | Traffic::Both => Service::Writes,
-    };
-    let limit = match &cause.ending {
-        Some(Ending::Session(timer) | Ending::LagLimit(timer) | Ending::Timer(timer)) => {
-            let check = timer.checked_every.unwrap_or_default();
-            // The consumer acts on a timer only once its current fetch has been answered.
-            let poll = match service {
-                Service::Reads => result.run.scenario.settings.consumer_fetch_wait_max,
-                Service::Writes => Millis(0),
-            };
-            Some(now.plus(timer.value).plus(check).plus(poll).plus(TRANSIT))
-        }
-        Some(Ending::Return { .. }) | None => None,
-    };
-
-    let alone = rerun(result, now, &[&[]], limit.unwrap_or(now).since(now));
+    let alone = rerun(result, now);
     let Some(period) = alone.summary.waits.at(service, now) else {
         return Ok(());
     };
-    if period.by != cause.reason {
+    if period.by != *reason {
         // In a run with any `acks=all` send, only those sends decide what an outage of writes is.
         let uses_acks_all = |of: &RunResult| {
             let calls = &of.run.last().cluster().producer.calls;
@@ -214,8 +211,10 @@ fn check_without_later_steps(
             let mut outages = of.summary.outages.writes.iter();
             outages.any(|outage| outage.period.contains(now))
         };
-        let is_idle_stall = matches!(cause.reason, WaitReason::Followers { .. })
-            && service == Service::Writes
+        // The reads of a record that is not appended yet have the reason of the writes.
+        let writes = result.summary.waits.at(Service::Writes, now);
+        let is_idle_stall = matches!(reason, WaitReason::Followers { .. })
+            && writes.is_some_and(|it| it.by == *reason)
             && has_outage(result)
             && !has_outage(&alone);
         if !is_judged_alike
@@ -225,36 +224,9 @@ fn check_without_later_steps(
             return Ok(());
         }
         return Err(format!(
-            "depends on later steps: {cause:?}, not {:?}",
+            "depends on later steps: {reason:?}, not {:?}",
             period.by
         ));
-    }
-    if limit.is_some_and(|limit| period.end.is_none_or(|end| end > limit)) && !alone.run.cut_off {
-        return Err(format!("outlasts its timer: {cause:?}"));
-    }
-
-    if let Some(Ending::Return { brokers, needed }) = &cause.ending {
-        // Any choice must do, so take the one that the controller and the leader prefer least.
-        let chosen: BrokerSet = brokers.iter().skip(brokers.len() - needed).collect();
-        let steps: Vec<Action> = chosen
-            .iter()
-            .flat_map(|id| repairs(simulation, id))
-            .collect();
-        // A broker that is shutting down can be started only in a later round. A running follower
-        // is restarted too, because the line does not say what makes it catch up.
-        let cluster = &simulation.cluster;
-        let follows = |id: &BrokerId| {
-            cluster
-                .broker(*id)
-                .and_then(Broker::follower)
-                .is_some_and(|it| it.leader.is_some())
-        };
-        let kills: Vec<Action> = chosen.iter().filter(follows).map(Action::Kill).collect();
-        let repaired = rerun(result, now, &[&steps, &kills, &steps], RECOVERY);
-        let remains = repaired.summary.waits.at(service, repaired.run.end);
-        if remains.is_some_and(|period| period.start <= now) && !repaired.run.cut_off {
-            return Err(format!("outlasts its repair: {cause:?}"));
-        }
     }
     Ok(())
 }
@@ -276,68 +248,17 @@ fn later_steps_change_what_waits([a, b]: [&RunResult; 2], now: Millis) -> bool {
     is_redirected || sent.any(|it| dropped(a, it.record) != dropped(b, it.record))
 }
 
-/// Runs the steps that had begun by `now`, then each of `rounds`, with `time` after each.
-pub(super) fn rerun(
-    result: &RunResult,
-    now: Millis,
-    rounds: &[&[Action]],
-    time: Millis,
-) -> Arc<RunResult> {
+/// Runs the steps that had begun by `now`.
+fn rerun(result: &RunResult, now: Millis) -> Arc<RunResult> {
     let run = &result.run;
     let mut steps = run.steps.iter();
     let begun = steps.position(|step| step.began.is_none_or(|began| began > now));
     let mut scenario: Scenario = run.scenario.clone();
     scenario.steps.truncate(begun.unwrap_or(run.steps.len()));
 
-    let mut add = |when, action| scenario.steps.push(Step { when, action });
-    add(When::At(now.plus(Millis(1))), Action::Check);
-    for round in rounds {
-        for action in *round {
-            add(When::After(Millis(0)), action.clone());
-        }
-        add(When::After(time.plus(TRANSIT)), Action::Check);
-    }
+    scenario.steps.push(Step {
+        when: When::At(now.plus(TRANSIT)),
+        action: Action::Check,
+    });
     RunResult::of(&scenario)
-}
-
-/// The steps that undo every fault of `broker`.
-fn repairs(simulation: &Simulation, broker: BrokerId) -> Vec<Action> {
-    let cluster = &simulation.cluster;
-    let mut actions = vec![
-        Action::Thaw(broker),
-        Action::Heal(broker),
-        Action::DeliverMetadata {
-            broker,
-            count: None,
-        },
-    ];
-    let peers = cluster.brokers.iter().map(|peer| Node::Broker(peer.id));
-    let own = Node::Broker(broker);
-    for peer in peers.chain([Node::Controller]).filter(|peer| *peer != own) {
-        for (from, to) in [(own, peer), (peer, own)] {
-            let latency = cluster.settings.link_latency;
-            let count = None;
-            actions.push(Action::Slow { from, to, latency });
-            actions.push(Action::Release { from, to, count });
-        }
-    }
-
-    actions.extend([
-        Action::Start {
-            broker,
-            clean: None,
-            wait: false,
-        },
-        Action::Unfence(broker),
-        Action::ResumeFetch(broker),
-        Action::SlowFetch {
-            broker,
-            delay: Millis(0),
-        },
-        Action::LimitFetch {
-            broker,
-            records: None,
-        },
-    ]);
-    actions
 }
