@@ -32,7 +32,7 @@ test("Full verdict has every fix, and applying one shows its reply @phone", asyn
   await button(dialog, "min.insync.replicas=3").click();
   await expect(dialog).toHaveCount(0);
   await expect(toggle(page, "min.insync.replicas", "3")).toBeChecked();
-  await expect(presentCause(page)).toHaveText(/^With min\.insync\.replicas=3, .*too few for an ack\. Nothing is lost, but writes stay stopped\.$/);
+  await expect(presentCause(page)).toHaveText(/^With min\.insync\.replicas=3, .*too few for an ack\. Nothing is lost, but writes stay stopped\.\s*$/);
   await expect(presentCause(page)).toBeInViewport({ ratio: 0.99 });
   await button(verdict(page), "Undo").click();
   await expect(toggle(page, "min.insync.replicas", "2")).toBeChecked();

@@ -26,7 +26,7 @@ test("a link becomes a widget that fits its content and stores nothing @phone", 
   await expect(cluster(inside)).toHaveCount(0);
   await expect(verdict(inside)).toContainText("still stopped");
   await toggle(inside, "unclean", "on").check();
-  await expect(verdict(inside)).toContainText("lost: m1");
+  await expect(verdict(inside)).toContainText("m1 lost");
   await expect(verdict(inside)).toBeInViewport();
   await expect(labLink(inside)).toHaveAttribute("href", /scenario=state-e&unclean.leader.election.enable=true/);
   const closed = await height(page);
@@ -80,7 +80,7 @@ test("load=touch waits for the reader, with or without a picture @phone", async 
   // A message starts the app, and is applied once it has loaded.
   await (isMobile ? button.tap() : send(page, "highwater:1?unclean=true"));
   await fits(page);
-  await expect(verdict(widget(page))).toContainText(isMobile ? "still stopped" : "lost: m1");
+  await expect(verdict(widget(page))).toContainText(isMobile ? "still stopped" : "m1 lost");
 });
 
 test("attributes choose the diagrams, toggles, time range, theme and height", async ({ page, site }) => {
@@ -139,7 +139,7 @@ test("a question hides the outcome until it is answered", async ({ page, site })
     await inside.getByRole("group", { name: "Which one disappears?" }).getByRole("checkbox", { name: pick }).check();
     await inside.getByRole("button", { name: "Check" }).click();
     await expect(inside.getByText(feedback)).toBeInViewport();
-    await expect(verdict(inside)).toContainText("lost: m3");
+    await expect(verdict(inside)).toContainText("m3 lost");
   }
   await toggle(inside, "acks", "all").check();
   await expect(inside.getByText("Correct.")).toHaveCount(0);
