@@ -26,7 +26,7 @@ test("a link becomes a widget that fits its content and stores nothing @phone", 
   await expect(cluster(inside)).toHaveCount(0);
   await expect(verdict(inside)).toContainText("still stopped");
   await toggle(inside, "unclean", "on").check();
-  await expect(verdict(inside)).toContainText("m1 lost");
+  await expect(verdict(inside)).toContainText("2 records lost");
   await expect(verdict(inside)).toBeInViewport();
   await expect(labLink(inside)).toHaveAttribute("href", /scenario=state-e&unclean.leader.election.enable=true/);
   const closed = await height(page);

@@ -247,12 +247,20 @@ impl ForecastSearch {
             return Stage::Repairing;
         };
 
-        let mut steps = repair.steps.clone();
-        steps.remove(untested);
-        let shorter = self.try_repair(steps).filter(|it| it.lost <= repair.lost);
-        Stage::Pruning {
-            repair: shorter.unwrap_or(repair),
-            untested,
+        // A controller that returns lets all sessions expire together. Which restart is then enough
+        // depends on a race, so the restarts are omitted all at once or not at all.
+        let is_restart = |step: &RepairStep| matches!(step, RepairStep::Restart(_));
+        let omitted = repair.steps[untested];
+        let is_race = is_restart(&omitted) && repair.steps.contains(&RepairStep::StartController);
+        let is_kept = |step: &&RepairStep| **step != omitted && !(is_race && is_restart(step));
+
+        let steps = repair.steps.iter().filter(is_kept).copied().collect();
+        match self.try_repair(steps) {
+            Some(shorter) if shorter.lost <= repair.lost => Stage::Pruning {
+                untested: repair.steps[..untested].iter().filter(is_kept).count(),
+                repair: shorter,
+            },
+            _ => Stage::Pruning { repair, untested },
         }
     }
 

@@ -1137,3 +1137,27 @@ fn an_acked_resend_does_not_lengthen_the_bar_of_an_unconfirmed_send() {
          then produce acks=1 retry-of=p2 transactional",
     );
 }
+
+#[test]
+fn a_power_loss_is_not_blamed_for_copies_that_a_reassignment_deleted() {
+    assert_passes(
+        check_findings,
+        "after 1.765s produce 3
+         then power-loss 2 keep=0
+         then reassign 2",
+    );
+}
+
+#[test]
+fn a_repair_does_not_rely_on_the_order_in_which_sessions_expire() {
+    assert_passes(
+        check_named_repairs,
+        "set min.insync.replicas=1
+         set client=java
+         after 1s kill 2
+         after 0ms kill-controller
+         after 1s kill 1
+         after 1s start 2
+         after 1s kill 3",
+    );
+}

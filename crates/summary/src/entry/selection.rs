@@ -133,7 +133,9 @@ impl EntryList {
 
         // A timeout that is only known for the phase that it ended goes with that phase.
         let is_foreign = |entry: &Entry| match entry.event {
-            Some(EntryEvent::Timeout(timeout)) if entry.election.is_none() => {
+            Some(EntryEvent::Timeout(timeout) | EntryEvent::OldSessionExpired(timeout))
+                if entry.election.is_none() =>
+            {
                 let is_ended = |effect: &&EntryEffect| matches!(effect, EntryEffect::Wait(_, phase) if phase.timeout == Some(timeout));
                 let mut ended = self.effects().filter(is_ended).peekable();
                 ended.peek().is_some() && !ended.any(is_part)

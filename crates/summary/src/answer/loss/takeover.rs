@@ -132,7 +132,11 @@ pub fn last_copy_destroyed(facts: Facts<'_>, events: &[Event], offset: Offset) -
             found => last = last.max(found.map(|(_, event)| event)),
         }
     }
-    last
+
+    // A copy that outlived the damage went in another way, such as by a reassignment.
+    let state = facts.run.at(facts.run.after(last?));
+    let mut brokers = state.cluster().brokers.iter();
+    last.filter(|_| brokers.all(|broker| broker.leo() <= offset))
 }
 
 /// Reports a disk wipe, a power loss or a truncation to the HW that left the log of `owner` without
