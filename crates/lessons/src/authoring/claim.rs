@@ -20,17 +20,27 @@ pub type Claims = BTreeMap<String, Expression>;
 /// Checks the claims and returns their values by name.
 pub fn check_all(claims: &Claims, runs: &Runs, source: &mut Source) -> BTreeMap<String, Value> {
     let values = claims.iter().map(|(name, claim)| {
-        let value = check(runs, claim.get_ref()).unwrap_or_else(|error| {
-            source.error_at(claim, format!("claim `{name}`: {error}"));
-            // A placeholder, so that each use in the prose is not reported again.
-            Value::Word(String::new())
-        });
+        let value = match evaluate(runs, claim.get_ref()) {
+            Ok((value, None)) => value,
+            // A correction of the model can change a duration in a folder that was right when it
+            // was written. The prose quotes the run's value, so it stays true.
+            Ok((value @ Value::Millis(_), Some(mismatch))) => {
+                source.warn_at(claim, format!("claim `{name}`: {mismatch}"));
+                value
+            }
+            Ok((_, Some(error))) | Err(error) => {
+                source.error_at(claim, format!("claim `{name}`: {error}"));
+                // A placeholder, so that each use in the prose is not reported again.
+                Value::Word(String::new())
+            }
+        };
         (name.clone(), value)
     });
     values.collect()
 }
 
-fn check(runs: &Runs, claim: &str) -> Result<Value, Mismatch> {
+/// The run's value for a claim, and the mismatch if the claim has another.
+fn evaluate(runs: &Runs, claim: &str) -> Result<(Value, Option<Mismatch>), Mismatch> {
     let (left, claimed) = claim
         .split_once(" = ")
         .ok_or_else(|| Mismatch::new(claim, "`RUN, INSTANT: QUERY = VALUE`"))?;
@@ -43,13 +53,11 @@ fn check(runs: &Runs, claim: &str) -> Result<Value, Mismatch> {
         anchor::instant(result, when)?,
         &query.trim().parse()?,
     )?;
-    if !actual.matches(claimed) {
-        return Err(Mismatch::new(
-            claimed,
-            format!("{}, the run's `{}`", actual.literal(), query.trim()),
-        ));
-    }
-    Ok(actual)
+    let mismatch = (!actual.matches(claimed)).then(|| {
+        let expected = format!("{}, the run's `{}`", actual.literal(), query.trim());
+        Mismatch::new(claimed, expected)
+    });
+    Ok((actual, mismatch))
 }
 
 /// Looks up a run. An empty name is the first one.

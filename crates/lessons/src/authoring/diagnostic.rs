@@ -35,6 +35,8 @@ pub struct Source {
     file: String,
     pub text: String,
     errors: Vec<Diagnostic>,
+    /// Faults that do not fail the check.
+    pub warnings: Vec<Diagnostic>,
 }
 
 impl Source {
@@ -43,6 +45,7 @@ impl Source {
             file: file.to_owned(),
             text: String::new(),
             errors: Vec::new(),
+            warnings: Vec::new(),
         };
         match std::fs::read_to_string(root.join(file)) {
             Ok(text) => source.text = text.trim_start_matches('\u{feff}').to_owned(),
@@ -81,6 +84,10 @@ impl Source {
             line: at.map(|at| self.line_of(at.span().start)),
             message: format!("warning: {message}"),
         }
+    }
+
+    pub fn warn_at<T>(&mut self, at: &Spanned<T>, message: impl Display) {
+        self.warnings.push(self.warning(Some(at), message));
     }
 
     /// Returns the value, or records the error at a position.

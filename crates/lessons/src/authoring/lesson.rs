@@ -89,7 +89,11 @@ impl Lesson {
         let goals = spec.experiment.iter().flat_map(|own| &own.goals);
         Ok(Lesson {
             slug: slug.to_owned(),
-            warnings: overrun_warnings(&spec, &steps, source),
+            warnings: [
+                source.warnings.clone(),
+                overrun_warnings(&spec, &steps, source),
+            ]
+            .concat(),
             is_introduction: spec.introduction,
             runs,
             titles: spec.title,
