@@ -2,6 +2,7 @@
 //! cluster recordings. Used only by the site's build and by the recorder.
 
 pub mod claim;
+pub mod controller;
 pub mod facts;
 pub mod failover;
 pub mod files;

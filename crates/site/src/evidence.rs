@@ -20,7 +20,7 @@ use highwater_evidence::history::Replay;
 use highwater_evidence::measured::{self, TestResults, source};
 use highwater_evidence::sources::{SearchCase, UnitCase, UserCases};
 use highwater_evidence::traffic::TrafficRecording;
-use highwater_evidence::{claim, files};
+use highwater_evidence::{claim, controller, files};
 use highwater_i18n::{Locale, say};
 use leptos::prelude::*;
 
@@ -57,6 +57,7 @@ pub fn write(site: &Site) -> Result<()> {
     let failovers = FailoverRecording::load(root)?;
     let failover_cases = failovers.cases()?;
     let traffic = TrafficRecording::load_all(root)?;
+    let controller = &controller::results(&controller::sample(root)?);
     let unit_cases: Vec<UnitCase> = files::json(&cases.join(source::UNIT_CASES))?;
     let incidents: UserCases = files::json(&cases.join(source::USER_CASES))?;
     let searches: Vec<SearchCase> = files::json(&cases.join(source::SEARCHES))?;
@@ -77,7 +78,7 @@ pub fn write(site: &Site) -> Result<()> {
                     <AgreementSummary replays=&replays />
                     <ExampleLogComparison replay=example />
                     <p>{say!(text, EvidenceIntro)}</p>
-                    <TestTotals measured />
+                    <TestTotals measured controller />
                     <NotComparedSection replays=&replays measured />
                     <Limits />
                     <ClaimsSection claims=&claims />

@@ -54,7 +54,7 @@ impl Runtime {
         fs::create_dir_all(&cache)?;
         let cache = cache.canonicalize()?;
         let jars = resolve_jars(release, &cache)?;
-        let classes = compile(&jars, &cache)?;
+        let classes = compile(Path::new(SOURCES), &jars, &cache)?;
         Ok(Runtime {
             cache,
             jars,
@@ -72,6 +72,22 @@ impl Runtime {
     /// Measures failover times on a new cluster of three nodes, each both broker and controller.
     pub fn measure_failover_times(&self) -> Result<FailoverOutput> {
         self.run_main_class("Failover", None, None)
+    }
+
+    /// The command that runs sequences on the controller's classes. Their internal signatures
+    /// compile against one release only, so these sources have a folder of their own.
+    pub fn sequence_runner(&self) -> Result<Command> {
+        let sources = Path::new(SOURCES).join("controller");
+        let classes = compile(&sources, &self.jars, &self.cache)?;
+        let mut java = Command::new("java");
+        java.args([
+            "-XX:+UseSerialGC",
+            "-Dorg.slf4j.simpleLogger.defaultLogLevel=off",
+            "-cp",
+            &format!("{}:{}", self.jars, classes.display()),
+            "org.apache.kafka.controller.SequenceRunner",
+        ]);
+        Ok(java)
     }
 
     /// Runs a Java main class and parses the `observed.json` that it writes. Recordings of one
@@ -199,9 +215,9 @@ fn resolve_jars(release: &str, cache: &Path) -> Result<String> {
     Ok(fs::read_to_string(file)?)
 }
 
-/// Compiles the driver, unless these sources are compiled already, and returns its class folder.
-fn compile(jars: &str, cache: &Path) -> Result<PathBuf> {
-    let mut sources: BTreeSet<PathBuf> = fs::read_dir(SOURCES)?
+/// Compiles the sources in `folder`, unless they are compiled already. Returns their class folder.
+fn compile(folder: &Path, jars: &str, cache: &Path) -> Result<PathBuf> {
+    let mut sources: BTreeSet<PathBuf> = fs::read_dir(folder)?
         .flatten()
         .map(|entry| entry.path())
         .collect();

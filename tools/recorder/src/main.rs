@@ -1,5 +1,6 @@
 //! Runs a scenario on a real Kafka cluster, writes a recording, and compares it with the model.
 
+mod controller;
 mod java;
 mod plan;
 mod recording;
@@ -8,6 +9,7 @@ mod support;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
+use std::time::UNIX_EPOCH;
 
 use anyhow::{Context, Result, anyhow, ensure};
 use clap::Parser;
@@ -23,12 +25,19 @@ use highwater_evidence::longest_ack::LongestAck;
 #[command(bin_name = "cargo xtask record")]
 struct Args {
     /// The script to run
-    #[arg(value_name = "FILE.hw", required_unless_present = "failover")]
+    #[arg(value_name = "FILE.hw", required_unless_present_any = ["failover", "controller"])]
     file: Option<PathBuf>,
     /// Instead of running a script, time the failures of What if on three combined nodes (about 25
     /// minutes)
     #[arg(long, conflicts_with_all = ["file", "describe"])]
     failover: bool,
+    /// Instead of running a script, compare COUNT random sequences of operations on the classes of
+    /// Kafka's controller with the model
+    #[arg(long, value_name = "COUNT", conflicts_with_all = ["file", "failover", "kafka", "describe"])]
+    controller: Option<u64>,
+    /// The seed of the first sequence [default: the time]
+    #[arg(long, requires = "controller")]
+    seed: Option<u64>,
     /// The Kafka release, 3.9 or later [default: the script's]
     #[arg(long, value_name = "VERSION")]
     kafka: Option<String>,
@@ -43,9 +52,10 @@ struct Args {
 
 fn main() -> ExitCode {
     let mut args = Args::parse();
-    let agrees = match args.file.take() {
-        Some(file) => record(&file, args),
-        None => measure_failover_times(args).map(|()| true),
+    let agrees = match (args.file.take(), args.controller) {
+        (Some(file), _) => record(&file, args),
+        (None, Some(count)) => compare_controllers(count, args),
+        (None, None) => measure_failover_times(args).map(|()| true),
     };
     match agrees {
         Ok(true) => ExitCode::SUCCESS,
@@ -93,6 +103,11 @@ fn record(file: &Path, args: Args) -> Result<bool> {
         agrees &= longest.agrees();
     }
     Ok(agrees)
+}
+
+fn compare_controllers(count: u64, args: Args) -> Result<bool> {
+    let now = UNIX_EPOCH.elapsed()?.as_millis() as u64;
+    controller::compare(args.seed.unwrap_or(now), count, args.out.as_deref())
 }
 
 fn measure_failover_times(args: Args) -> Result<()> {

@@ -57,6 +57,15 @@ fn missing_tools_are_named() {
 }
 
 #[test]
+fn the_controller_test_says_what_to_install() {
+    let message = failure(Command::new(RECORDER).args(["--controller", "10"]));
+    assert!(
+        message.contains("needs Java (JDK 25 or later) and Maven"),
+        "{message}"
+    );
+}
+
+#[test]
 fn everything_unsupported_is_listed_before_anything_starts() {
     let message = error(
         "steps.hw",

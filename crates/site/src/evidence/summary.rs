@@ -1,18 +1,21 @@
 //! The totals, with comparisons against Kafka kept apart from the model's self-checks.
 
 use highwater::i18n::use_text;
-use highwater_evidence::measured::{TestResults, source};
+use highwater_evidence::measured::{SuiteResults, TestResults, source};
 use highwater_i18n::say;
 use leptos::prelude::*;
 
 use super::layout::{NumberCell, Section, Table};
 
 #[component]
-pub fn TestTotals<'a>(measured: &'a TestResults) -> impl IntoView + use<> {
+pub fn TestTotals<'a>(
+    measured: &'a TestResults,
+    controller: &'a SuiteResults,
+) -> impl IntoView + use<> {
     let text = use_text();
     // A suite that compares with Kafka also has columns for the releases and the value counts.
-    let row = |name, label: String, against_kafka: bool| {
-        measured.suite(name).map(|results| {
+    let row = |results: Option<&SuiteResults>, label: String, against_kafka: bool| {
+        results.map(|results| {
             view! {
                 <tr>
                     <th scope="row">{label}</th>
@@ -29,15 +32,44 @@ pub fn TestTotals<'a>(measured: &'a TestResults) -> impl IntoView + use<> {
     };
 
     let external = [
-        row(source::RECORDINGS, say!(text, EvidenceRecordings), true),
-        row(source::OPERATOR, say!(text, EvidenceOperator), true),
-        row(source::UNIT_CASES, say!(text, EvidenceUnit), true),
-        row(source::USER_CASES, say!(text, EvidenceUsers), true),
+        row(
+            measured.suite(source::RECORDINGS),
+            say!(text, EvidenceRecordings),
+            true,
+        ),
+        row(
+            measured.suite(source::OPERATOR),
+            say!(text, EvidenceOperator),
+            true,
+        ),
+        row(Some(controller), say!(text, EvidenceController), true),
+        row(
+            measured.suite(source::UNIT_CASES),
+            say!(text, EvidenceUnit),
+            true,
+        ),
+        row(
+            measured.suite(source::USER_CASES),
+            say!(text, EvidenceUsers),
+            true,
+        ),
     ];
     let internal = [
-        row(source::SEARCHES, say!(text, EvidenceSearches), false),
-        row(source::RANDOM, say!(text, EvidenceRandom), false),
-        row(source::WASM, say!(text, EvidenceWasm), false),
+        row(
+            measured.suite(source::SEARCHES),
+            say!(text, EvidenceSearches),
+            false,
+        ),
+        row(
+            measured.suite(source::RANDOM),
+            say!(text, EvidenceRandom),
+            false,
+        ),
+        row(
+            measured.suite(source::WASM),
+            say!(text, EvidenceWasm),
+            false,
+        ),
     ];
 
     let commit: String = measured.commit.chars().take(12).collect();
