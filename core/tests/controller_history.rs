@@ -313,13 +313,16 @@ impl Replay {
     }
 
     fn register(&self, controller: &Controller, id: BrokerId, clean: bool) -> Vec<Controller> {
-        let registration = &controller.brokers[&id];
+        // A recording waits until the session of a fenced broker has run out.
+        let mut controller = controller.clone();
+        let registration = controller.brokers.get_mut(&id).expect("registered");
+        registration.is_tracked = false;
         let request = RegistrationRequest {
             broker: id,
             incarnation: self.brokers[&id].starts,
             previous_broker_epoch: clean.then_some(registration.epoch),
         };
-        vec![self.ask(controller, id, Body::RegistrationRequest(request))]
+        vec![self.ask(&controller, id, Body::RegistrationRequest(request))]
     }
 
     /// Every ISR that the leader may propose.

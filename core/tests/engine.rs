@@ -5,6 +5,7 @@
 
 mod comparison;
 mod configs;
+mod controller;
 mod elections;
 mod error_codes;
 mod expiry;

@@ -68,6 +68,9 @@ pub(super) fn normalise_controller(settings: &Settings, controller: &mut Control
         registration.metadata_offset = MetadataOffset(u64::MAX);
         registration.registered_at = MetadataOffset(0);
         registration.last_contact = NOW;
+        // A fenced broker's session only delays its restart. Its expiry elects nobody, because the
+        // search never changes a config.
+        registration.is_tracked = false;
         registration.kept_fenced = false;
         if registration.fenced {
             registration.in_controlled_shutdown = false;

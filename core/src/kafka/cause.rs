@@ -517,6 +517,8 @@ rules! {
     Registration: "ClusterControlManager.registerBroker", Some(631);
     /// A registration is rejected because the broker's previous session is still valid.
     DuplicateRegistration: "ClusterControlManager.registerBroker", Some(631);
+    /// A request fails because it would elect a broker that has no replica.
+    WinnerHasNoReplica: "PartitionRegistration.directory", Some(858);
     /// When a broker registers again, the controller checks whether its previous shutdown was
     /// clean.
     ShutdownDetection: "ReplicationControlManager.handleBrokerShutdown", Some(966);

@@ -230,9 +230,11 @@ impl<'a, F: Fn(BrokerId) -> bool> PartitionChangeBuilder<'a, F> {
             return None;
         };
 
-        // Kafka 4.0 does not check that the broker is active (KAFKA-19522).
-        let live = (self.acceptable)(*leader) || !self.rules.last_known_leader_must_be_live;
-        (live && self.target_replicas.contains(leader)).then_some(*leader)
+        // No release checks that the broker still has a replica, and Kafka 4.0 does not check that
+        // it is active (KAFKA-19522). The model never elects one that fails both checks.
+        let is_unchecked =
+            !self.rules.last_known_leader_must_be_live && self.target_replicas.contains(leader);
+        ((self.acceptable)(*leader) || is_unchecked).then_some(*leader)
     }
 
     fn complete_reassignment(&mut self) {
@@ -361,14 +363,14 @@ impl<'a, F: Fn(BrokerId) -> bool> PartitionChangeBuilder<'a, F> {
             return;
         }
 
-        let known = &self.partition.last_known_elr;
+        let known = self.partition.stored_last_known_elr();
         let previous = self.partition.leader;
         let becomes_leaderless = match self.rules.last_known_leader {
             LastKnownLeader::Off => return,
             LastKnownLeader::ByLeader => change.leader == Some(None) && known.is_empty(),
             LastKnownLeader::ByEmptyIsr => {
                 let emptied = change.isr.as_ref().is_some_and(BrokerSet::is_empty);
-                emptied && known.as_slice() != previous.as_slice()
+                emptied && known != [previous.map_or(-1, |id| i64::from(id.0))]
             }
         };
         let has_leader = match change.leader {
@@ -381,7 +383,8 @@ impl<'a, F: Fn(BrokerId) -> bool> PartitionChangeBuilder<'a, F> {
         };
 
         if becomes_leaderless {
-            change.last_known_elr = previous.map(|leader| vec![leader]);
+            change.last_known_elr = Some(previous.into_iter().collect());
+            change.last_known_is_nobody = previous.is_none();
         } else if has_leader && !known.is_empty() {
             change.last_known_elr = Some(Vec::new());
         }

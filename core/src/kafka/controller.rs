@@ -32,10 +32,12 @@ pub use heartbeat::BrokerState;
 use super::cause::Rule;
 use super::change_builder::{BuiltChange, ElectionType, PartitionChangeBuilder};
 use super::context::Context;
+use super::error::KafkaError;
 use super::event::{ChangeReason, EventKind};
 use super::ids::{BrokerEpoch, BrokerId, BrokerSet, EventId, MessageId, MetadataOffset, Millis};
 use super::message::{Body, BrokerImage, MetadataImage, Node};
 use super::partition::PartitionState;
+use super::release::Feature;
 use super::rules::{ControllerKind, Rules};
 use super::settings::Settings;
 use super::sink::Sink;
@@ -66,6 +68,8 @@ pub struct Registration {
     pub registered_at: MetadataOffset,
     /// The time of the broker's last heartbeat or registration.
     pub last_contact: Millis,
+    /// Whether a heartbeat has begun a session that outlasts fencing (`BrokerHeartbeatTracker`).
+    pub is_tracked: bool,
     /// Whether the scenario script fenced the broker. Heartbeats then cannot unfence it until the
     /// script unfences or restarts it.
     pub kept_fenced: bool,
@@ -75,6 +79,11 @@ impl Registration {
     /// Whether the broker is neither fenced nor shutting down (`ClusterControlManager.isActive`).
     pub fn is_active(&self) -> bool {
         !self.fenced && !self.in_controlled_shutdown
+    }
+
+    /// Whether the broker has a session that the controller has yet to expire.
+    pub fn has_session(&self) -> bool {
+        !self.fenced || self.is_tracked
     }
 }
 
@@ -137,14 +146,21 @@ impl<'a, S> Step<'a, S> {
     fn zookeeper(&self) -> bool {
         self.rules.controller == ControllerKind::ZooKeeper
     }
+
+    /// Whether the controller is KRaft's, and has `feature`.
+    fn kraft_has(&self, feature: Feature) -> bool {
+        !self.zookeeper() && self.settings.release.has(feature)
+    }
 }
 
-/// The brokers that a partition change excludes
+/// The brokers that a partition change excludes, or admits
 /// (`ReplicationControlManager.generateLeaderAndIsrUpdates`).
 #[derive(Clone, Copy, Default)]
 struct Exclusions {
     /// A broker that leaves the ISR and cannot be elected.
     remove: Option<BrokerId>,
+    /// A fenced broker that can be elected, because the same action unfences it.
+    unfenced: Option<BrokerId>,
     /// A broker that leaves both the ISR and the ELR, and cannot be elected.
     unclean: Option<BrokerId>,
     /// A broker with a replaced disk, which stays in the ISR but cannot be elected.
@@ -175,6 +191,7 @@ impl Controller {
                 metadata_offset: MetadataOffset(0),
                 registered_at: offset,
                 last_contact: Millis(0),
+                is_tracked: false,
                 kept_fenced: false,
             };
             brokers.insert(id, registration);
@@ -264,12 +281,13 @@ impl Controller {
         self.running = false;
     }
 
-    /// Restarts the controller. Metadata is preserved, and every broker gets a fresh session
-    /// (`ClusterControlManager.activate`).
+    /// Restarts the controller. Metadata is preserved, and every unfenced broker gets a fresh
+    /// session (`ClusterControlManager.activate`).
     pub fn restart(&mut self, now: Millis) {
         self.running = true;
         for registration in self.brokers.values_mut() {
             registration.last_contact = now;
+            registration.is_tracked = false;
             registration.metadata_offset = MetadataOffset(0);
             registration.controlled_shutdown_offset = None;
         }
@@ -351,7 +369,7 @@ impl Controller {
         let acceptable = move |broker: BrokerId| {
             let is_excluded =
                 [excluded.remove, excluded.unclean, excluded.new_disk].contains(&Some(broker));
-            !is_excluded && self.is_active(broker)
+            !is_excluded && (self.is_active(broker) || excluded.unfenced == Some(broker))
         };
         PartitionChangeBuilder::new(
             &self.partition,
@@ -376,18 +394,8 @@ impl Controller {
         }
     }
 
-    /// Builds and commits a leader and ISR change
-    /// (`ReplicationControlManager.generateLeaderAndIsrUpdates`).
-    fn update_leader_and_isr<S: Sink>(
-        &mut self,
-        step: &mut Step<'_, S>,
-        exclusions: Exclusions,
-        because: ChangeCause,
-    ) {
-        self.commit(step, self.leader_and_isr_update(step, exclusions), because);
-    }
-
-    /// Builds a leader and ISR change without committing it. Returns `None` if nothing changes.
+    /// Builds a leader and ISR change (`ReplicationControlManager.generateLeaderAndIsrUpdates`).
+    /// Returns `None` if nothing changes.
     fn leader_and_isr_update<S>(
         &self,
         step: &Step<'_, S>,
@@ -403,6 +411,18 @@ impl Controller {
             .target_isr(self.partition.isr.minus(&leaving))
             .unclean_shutdown(exclusions.unclean.into_iter().collect())
             .build()
+    }
+
+    /// Fails if a change elects a broker that has no replica yet, or no longer has one. Kafka
+    /// throws when it looks up that replica's log directory (`LeaderAcceptor.test`), so the whole
+    /// request has no effect.
+    fn check_winner(&self, built: Option<&BuiltChange>) -> Result<(), KafkaError> {
+        match built.and_then(|built| built.change.leader.flatten()) {
+            Some(winner) if !self.partition.replicas.contains(&winner) => {
+                Err(KafkaError::UnknownServerError)
+            }
+            _ => Ok(()),
+        }
     }
 
     /// Applies a partition change, if there is one: advances the metadata offset and emits a

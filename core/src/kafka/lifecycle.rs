@@ -32,7 +32,11 @@ impl Broker {
 
         let how = keep.map_or(Stop::Kill, Stop::PowerLoss);
         let checkpointed = self.checkpointed_hw(context);
-        self.clean_shutdown = None;
+        // A broker deletes its clean-shutdown file only when it loads its logs, after registering.
+        // A script's power loss damages the log, so the file must not vouch for it.
+        if self.process != Process::Registering || keep.is_some() {
+            self.clean_shutdown = None;
+        }
         let rule = keep.map_or(Rule::Script, |_| Rule::PowerLoss);
         self.end_process(how, rule, checkpointed, sink);
     }
@@ -145,14 +149,13 @@ impl Broker {
     fn registration_timed_out<S: Sink>(&mut self, sink: &mut S) {
         // The timeout covers only the first registration, and an `announced` broker is past that.
         if self.process == Process::Registering && !self.announced {
-            self.fail_startup(Rule::RegistrationTimeout, sink);
+            self.abort_startup(Rule::RegistrationTimeout, sink);
         }
     }
 
-    /// Stops the process after a failed registration. The broker has no broker epoch to save, so
-    /// its next start counts as unclean.
-    fn fail_startup<S: Sink>(&mut self, rule: Rule, sink: &mut S) {
-        self.clean_shutdown = None;
+    /// Stops a process that has not registered. It has not loaded its logs either, so it neither
+    /// deletes nor writes the clean-shutdown file (`LogManager.shutdown`).
+    fn abort_startup<S: Sink>(&mut self, rule: Rule, sink: &mut S) {
         self.end_process(Stop::Clean, rule, self.log.hw(), sink);
     }
 
@@ -207,7 +210,7 @@ impl Broker {
                 self.apply_metadata(context, &image, sink);
             }
             Some(Err(KafkaError::NodeExists)) => {
-                self.fail_startup(Rule::DuplicateRegistration, sink)
+                self.abort_startup(Rule::DuplicateRegistration, sink)
             }
             _ => {
                 let wait = self.registration_backoff(response, context);
@@ -285,6 +288,8 @@ impl Broker {
         self.heartbeat_in_flight = None;
         let Some(response) = response else { return };
 
+        let release = context.settings.release;
+        let stale_epoch = release.error_for(KafkaError::StaleBrokerEpoch);
         if self.process == Process::ShuttingDown {
             if response.should_shut_down {
                 return self.stop_now(sink);
@@ -295,7 +300,7 @@ impl Broker {
                 self.shutdown_heard = true;
                 self.send_heartbeat(sink);
             }
-        } else if response.error.is_some() {
+        } else if response.error == Some(stale_epoch) {
             // The controller has a different broker epoch, so register again.
             self.process = Process::Registering;
             self.registration_attempts = 0;
@@ -306,11 +311,7 @@ impl Broker {
     /// Begins a controlled shutdown, as SIGTERM does with `controlled.shutdown.enable`.
     pub fn begin_shutdown<S: Sink>(&mut self, sink: &mut S) {
         if self.process == Process::Registering {
-            // An unregistered broker stops immediately. It writes epoch -1 to the clean-shutdown
-            // file (`BrokerLifecycleManager.brokerEpoch`), so its next start counts as unclean.
-            self.stop_now(sink);
-            self.clean_shutdown = None;
-            return;
+            return self.abort_startup(Rule::Script, sink);
         }
         if self.process == Process::Running {
             self.process = Process::ShuttingDown;

@@ -39,6 +39,10 @@ pub struct PartitionState {
     /// The last known ELR. Despite the name, every Kafka release stores at most one broker here:
     /// the last known leader.
     pub last_known_elr: Vec<BrokerId>,
+    /// Whether Kafka stores -1 as the last known leader, because it was recorded while there was no
+    /// leader. `last_known_elr` is then empty.
+    #[cfg_attr(feature = "json", serde(skip))]
+    pub last_known_is_nobody: bool,
     /// The leader, or `None` if the partition is offline.
     pub leader: Option<BrokerId>,
     /// The leader epoch.
@@ -57,6 +61,12 @@ impl PartitionState {
     /// Whether a reassignment is in progress.
     pub fn is_reassigning(&self) -> bool {
         !self.adding.is_empty() || !self.removing.is_empty()
+    }
+
+    /// The last known ELR as Kafka stores and prints it.
+    pub fn stored_last_known_elr(&self) -> Vec<i64> {
+        let ids = self.last_known_elr.iter().map(|id| i64::from(id.0));
+        ids.chain(self.last_known_is_nobody.then_some(-1)).collect()
     }
 
     /// The members of the ISR, and those of the ELR that still have a replica.

@@ -15,6 +15,8 @@ pub struct PartitionChange {
     pub elr: Option<BrokerSet>,
     /// The new last known ELR, if it changes.
     pub last_known_elr: Option<Vec<BrokerId>>,
+    /// Whether an empty `last_known_elr` stands for -1. See [`PartitionState::last_known_is_nobody`].
+    pub last_known_is_nobody: bool,
     /// The new replica assignment, if it changes.
     pub replicas: Option<Vec<BrokerId>>,
     /// The replicas that a reassignment is adding, if that list changes.
@@ -42,7 +44,10 @@ impl PartitionChange {
         }
         after.isr = self.isr.clone().unwrap_or(after.isr);
         after.elr = self.elr.clone().unwrap_or(after.elr);
-        after.last_known_elr = self.last_known_elr.clone().unwrap_or(after.last_known_elr);
+        if let Some(known) = &self.last_known_elr {
+            after.last_known_elr = known.clone();
+            after.last_known_is_nobody = self.last_known_is_nobody;
+        }
         after.replicas = self.replicas.clone().unwrap_or(after.replicas);
         after.adding = self.adding.clone().unwrap_or(after.adding);
         after.removing = self.removing.clone().unwrap_or(after.removing);

@@ -13,6 +13,7 @@ use super::leader::ParkedProduce;
 use super::log::Appended;
 use super::message::{Body, Node, ProduceRequest, ProduceResponse};
 use super::record::{Payload, ProducerStamp};
+use super::release::Feature;
 use super::settings::Acks;
 use super::sink::{Sink, Timer};
 
@@ -137,21 +138,24 @@ impl Broker {
         true
     }
 
-    /// Before KIP-360, rejects a batch whose producer is unknown to the log, unless the batch
-    /// starts at sequence number 0 (`ProducerAppendInfo.checkSequence`).
+    /// Rejects a batch whose producer is unknown to the log, unless it starts at sequence number 0
+    /// (`ProducerAppendInfo.checkSequence`). Since KIP-360, only transactions v2 are checked.
     fn check_known_producer(
         &self,
         stamp: Option<ProducerStamp>,
         context: &Context<'_>,
     ) -> Result<(), KafkaError> {
-        match (context.rules().unknown_producer_error, stamp) {
-            (Some(error), Some(stamp))
-                if stamp.first_sequence != 0 && self.log.producers().entry(stamp.id).is_none() =>
-            {
-                Err(error)
-            }
-            _ => Ok(()),
+        let Some(stamp) = stamp else { return Ok(()) };
+        if stamp.first_sequence == 0 || self.log.producers().entry(stamp.id).is_some() {
+            return Ok(());
         }
+
+        let rules = context.rules();
+        let is_v2 = stamp.transactional && rules.transaction_v2;
+        if is_v2 && context.has(Feature::TransactionStartsAtZero) {
+            return Err(KafkaError::OutOfOrderSequenceNumber);
+        }
+        rules.unknown_producer_error.map_or(Ok(()), Err)
     }
 
     fn emit_append<S: Sink>(

@@ -26,8 +26,8 @@ pub struct CompletedReassignment {
 /// Completes a reassignment if it is ready
 /// (`PartitionReassignmentReplicas.maybeCompleteReassignment`).
 ///
-/// The ISR must contain every added replica, at least one target replica, and those that `rule`
-/// asks for.
+/// The ISR must contain at least one target replica, and those that `rule` asks for. A replica that
+/// is both added and removed never counts as in sync.
 pub(super) fn complete(
     rule: Completion,
     replicas: &[BrokerId],
@@ -38,24 +38,19 @@ pub(super) fn complete(
     if adding.is_empty() && removing.is_empty() {
         return None;
     }
-    if adding.iter().any(|b| !target_isr.contains(*b)) {
-        return None;
-    }
 
     let stays = |b: &BrokerId| !removing.contains(b);
     let isr: BrokerSet = target_isr.iter().filter(stays).collect();
     let kept: Vec<BrokerId> = replicas.iter().copied().filter(stays).collect();
-    if isr.is_empty() || kept.is_empty() {
-        return None;
-    }
-
-    let original = replicas.iter().filter(|b| !adding.contains(b)).count();
-    let needs_all = match rule {
-        Completion::Added => false,
-        Completion::Targets => true,
-        Completion::TargetsIfShrinking => kept.len() < original,
+    let are_in_sync = |brokers: &[BrokerId]| brokers.iter().all(|b| isr.contains(*b));
+    let is_ready = match rule {
+        Completion::Added => are_in_sync(adding),
+        Completion::Targets => are_in_sync(&kept),
+        Completion::TargetsIfShrinking => {
+            are_in_sync(adding) && (adding.len() >= removing.len() || are_in_sync(&kept))
+        }
     };
-    if needs_all && kept.iter().any(|b| !isr.contains(*b)) {
+    if !is_ready || isr.is_empty() || kept.is_empty() {
         return None;
     }
     Some(CompletedReassignment {

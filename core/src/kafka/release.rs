@@ -332,6 +332,10 @@ features! {
     LeaderHints: V3_7 [] "KIP-951, Sender.completeBatch";
     /// KRaft elects only a replica whose log directory is online.
     LogDirectoryCheck: V3_7 [] "KIP-858, ReplicationControlManager.LeaderAcceptor";
+    /// The controller forgets a broker's metadata offset when it unfences the broker.
+    UnfencingResetsOffset: V3_7 [] "BrokerHeartbeatManager.register";
+    /// A repeated registration keeps its broker epoch.
+    RegistrationKeepsEpoch: V3_8 [(V3_7, 1)] "ClusterControlManager.registerBroker";
     /// A KRaft reassignment waits for every target replica.
     ReassignmentAwaitsTargets: V3_8 [] "PartitionReassignmentReplicas.maybeCompleteReassignment";
     /// A fetch from beyond the HW or LSO gets an empty response at once.
@@ -340,6 +344,8 @@ features! {
     KRaftUncleanElection: V3_9 [] "KAFKA-12670, ReplicationControlManager.maybeElectUncleanLeaders";
     /// Eligible leader replicas.
     Elr: V4_0 [] "KIP-966, PartitionChangeBuilder.maybePopulateTargetElr";
+    /// A fenced or cleanly stopped broker keeps its session, which delays its restart.
+    FencedBrokerKeepsSession: V4_0 [] "BrokerHeartbeatTracker";
     /// A truncation restarts a follower's back-off.
     TruncationDelaysAgain: V4_0 [] "PartitionFetchState";
     /// Every transaction bumps the producer epoch.
@@ -350,6 +356,8 @@ features! {
     HigherEpochBatchesSkipped: V4_1 [(V3_9, 1), (V4_0, 1)] "KAFKA-18723, UnifiedLog.hasHigherPartitionLeaderEpoch";
     /// A broker retries registration once per heartbeat interval.
     SteadyRegistrationRetry: V4_1 [(V4_0, 1)] "BrokerLifecycleManager.scheduleNextCommunicationAfterFailure";
+    /// A transaction's first batch at a leader must have sequence number 0.
+    TransactionStartsAtZero: V4_1 [] "ProducerAppendInfo.checkSequence";
     /// ELR is on in new clusters.
     ElrByDefault: V4_1 [] "KIP-966, EligibleLeaderReplicasVersion";
     /// A fenced last known leader is not elected.

@@ -115,14 +115,14 @@ fn partition_line(
         line.push_str(&format!(
             "\tElr: {}\tLastKnownElr: {}",
             partition.elr,
-            joined(&partition.last_known_elr)
+            joined(&partition.stored_last_known_elr())
         ));
     }
     line
 }
 
 /// Joins broker ids with commas.
-pub(super) fn joined(brokers: &[BrokerId]) -> String {
-    let ids: Vec<String> = brokers.iter().map(BrokerId::to_string).collect();
+pub(super) fn joined(brokers: &[impl ToString]) -> String {
+    let ids: Vec<String> = brokers.iter().map(ToString::to_string).collect();
     ids.join(",")
 }

@@ -17,7 +17,7 @@ pub use compare::compare_state;
 pub(crate) use notation::named_values;
 pub use observation::observe;
 pub use report::{ComparedValue, Omission, Report, StepComparison, StepReport};
-pub use settled::short_pause;
+pub use settled::{heartbeat_wait, short_pause};
 
 use crate::kafka::ids::Millis;
 use crate::scenario::trace::Trace;

@@ -40,6 +40,7 @@ pub fn read(fields: &Fields) -> Result<PartitionState, String> {
         isr: broker_set(fields, "isr")?,
         elr: broker_set(fields, "elr")?,
         last_known_elr: brokers(fields, "last_known_elr")?,
+        last_known_is_nobody: false,
         leader: fields.maybe_small("leader")?.map(BrokerId),
         leader_epoch: LeaderEpoch(fields.small_or("leader_epoch", 0)?),
         partition_epoch: PartitionEpoch(fields.small_or("partition_epoch", 0)?),

@@ -65,7 +65,7 @@ pub fn records(run: &Run, is: fn(&RecordVerdict) -> bool) -> Vec<u64> {
 }
 
 /// The times of the events that satisfy `is`, in milliseconds.
-pub fn times(run: &Run, is: fn(&EventKind) -> bool) -> Vec<u64> {
+pub fn times(run: &Run, is: impl Fn(&EventKind) -> bool) -> Vec<u64> {
     run.events
         .iter()
         .filter(|e| is(&e.kind))

@@ -131,12 +131,13 @@ fn a_later_step_replaces_the_traffic_and_wins_a_tie() {
 
 #[test]
 fn then_waits_only_for_the_partition_to_settle() {
-    let run = run("traffic every 100ms for 9s / at 1s stop 3 / at 5s start 3 no-wait / then check");
+    let run =
+        run("traffic every 100ms for 19s / at 1s stop 3 / at 15s start 3 no-wait / then check");
     let changes = times(&run, |kind| {
         matches!(kind, EventKind::PartitionChanged { .. })
     });
     let rejoined = Millis(*changes.last().unwrap());
-    assert!(rejoined > Millis(5_000));
+    assert!(rejoined > Millis(15_000));
     assert_eq!(
         run.steps[3].began,
         Some(rejoined.plus(run.scenario.settings.settle))

@@ -259,7 +259,7 @@ fn a_trade_off_is_offered_only_if_it_loses_nothing_in_this_run() {
         (
             &script("check"),
             "The lasting outage would be prevented by: replication factor 4 (writes and reads still stop for up to 8.5 s, 1 more broker is needed) / \
-             To keep writing, with a trade-off: Unclean election on (writes and reads still stop for up to 8.5 s, \
+             To keep writing, with a trade-off: Unclean election on (writes and reads still stop for up to 8.8 s, \
              an out-of-date replica may then lead and lose committed records)",
         ),
     ]);

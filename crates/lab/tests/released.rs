@@ -407,7 +407,8 @@ fn files_of_13d9045a_open() {
     let verdict = &saved.result().verdict;
     assert_eq!(outcome(verdict), "8 survived");
     let m5 = verdict.records.iter().find(|fate| fate.record == 5);
-    assert_eq!(m5.unwrap().sent.at.0, 6_505);
+    // m5 follows a restart, which waits for the old session.
+    assert_eq!(m5.unwrap().sent.at.0, 16_515);
 
     assert_eq!(
         open_saved_file("13d9045a/story.png").scenario(),

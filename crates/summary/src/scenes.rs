@@ -68,6 +68,8 @@ pub struct Scene {
     pub start: Instant,
     /// The instant from which nothing visible changes until the next scene.
     pub end: Instant,
+    /// The time of `end`, or of the last step if a restarted broker then waits to register.
+    pub busy_until: Millis,
     /// The quiet time before this scene, counted from the previous scene's last step or, if it has
     /// none, from its start. Sends under steady traffic do not count as steps.
     pub pause: Millis,
@@ -209,9 +211,20 @@ impl Scenes {
                 Some(event) => run.after(event.id).max(scene.start),
                 None => scene.start,
             };
+            scene.busy_until = last_step_before_refusal(run, scene).unwrap_or(scene.end.at);
             next = scene.events.start;
         }
     }
+}
+
+/// The time of a scene's last step, if the controller refuses a registration after it.
+fn last_step_before_refusal(run: &Run, scene: &Scene) -> Option<Millis> {
+    let step = &run.steps[*scene.steps.last()? as usize];
+    let later = run
+        .events
+        .get(step.event?.0 as usize..scene.events.end as usize)?;
+    let is_refusal = |it: &Event| matches!(it.kind, EventKind::RegistrationRefused { .. });
+    step.began.filter(|_| later.iter().any(is_refusal))
 }
 
 /// The event after which nothing visible changes in a scene.

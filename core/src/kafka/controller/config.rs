@@ -78,7 +78,7 @@ impl Controller {
     /// partition epoch only if there was something to clear, and keeps the leader epoch.
     fn clear_elr<S: Sink>(&mut self, step: &mut Step<'_, S>, trigger: Option<EventId>) {
         let partition = &self.partition;
-        if partition.elr.is_empty() && partition.last_known_elr.is_empty() {
+        if partition.elr.is_empty() && partition.stored_last_known_elr().is_empty() {
             self.advance_offset();
             return;
         }

@@ -2,6 +2,7 @@
 //! records.
 
 use super::{ChangeCause, Controller, Exclusions, Step};
+use crate::kafka::change_builder::BuiltChange;
 use crate::kafka::ids::{BrokerId, BrokerSet};
 use crate::kafka::map::Map;
 use crate::kafka::sink::Sink;
@@ -31,31 +32,40 @@ impl ElrIndex {
 impl Controller {
     /// Removes a broker from the ISR and ELR when it registers after an unclean shutdown
     /// (`ReplicationControlManager.handleBrokerShutdown`).
-    ///
-    /// Kafka builds one change record per entry for this broker in its ISR and ELR indexes, before
-    /// applying any of them. A stale index entry therefore produces a duplicate record.
     pub(super) fn leave_isr_and_elr<S: Sink>(
         &mut self,
         step: &mut Step<'_, S>,
         broker: BrokerId,
         why: ChangeCause,
     ) {
+        let (built, copies) = self.removal_from_isr_and_elr(step, broker);
+        for _ in 0..copies {
+            self.commit(step, built.clone(), why);
+        }
+    }
+
+    /// Builds the change that removes a broker from the ISR and ELR, and counts its records.
+    ///
+    /// Kafka builds one record per entry for this broker in its ISR and ELR indexes, before
+    /// applying any of them. A stale index entry therefore produces a duplicate record.
+    pub(super) fn removal_from_isr_and_elr<S>(
+        &self,
+        step: &Step<'_, S>,
+        broker: BrokerId,
+    ) -> (Option<BuiltChange>, u32) {
         let partition = &self.partition;
         let left_over = self.elr_index.left_over.get(&broker).copied();
         let entries = u32::from(partition.isr.contains(broker))
             .saturating_add(u32::from(partition.elr.contains(broker)))
             .saturating_add(left_over.unwrap_or(0));
         if entries == 0 {
-            return;
+            return (None, 0);
         }
 
         let exclusions = Exclusions {
             unclean: Some(broker),
             ..Exclusions::default()
         };
-        let built = self.leader_and_isr_update(step, exclusions);
-        for _ in 0..entries {
-            self.commit(step, built.clone(), why);
-        }
+        (self.leader_and_isr_update(step, exclusions), entries)
     }
 }

@@ -2,6 +2,7 @@
 
 use super::{Controller, Exclusions, Step, because};
 use crate::kafka::cause::{Cause, Quantity, Rule};
+use crate::kafka::change_builder::BuiltChange;
 use crate::kafka::context::Context;
 use crate::kafka::error::KafkaError;
 use crate::kafka::event::{ChangeReason, EventKind};
@@ -41,7 +42,9 @@ impl Controller {
     ) -> Option<BrokerId> {
         self.brokers
             .iter()
-            .filter(|(_, r)| !r.fenced && now.since(r.last_contact) > settings.session_timeout)
+            .filter(|(_, r)| {
+                r.has_session() && now.since(r.last_contact) > settings.session_timeout
+            })
             .min_by_key(|(id, r)| (r.last_contact, **id))
             .map(|(id, _)| *id)
     }
@@ -86,7 +89,9 @@ impl Controller {
     }
 
     /// Fences a broker, removes it from the ISR and replaces it as leader (`handleBrokerFenced`).
-    /// Writes nothing if it is already fenced.
+    ///
+    /// Fencing a fenced broker holds another election if it is still the last ISR member. That is
+    /// reported only if it changes the partition.
     pub(super) fn fence_now<S: Sink>(
         &mut self,
         step: &mut Step<'_, S>,
@@ -96,11 +101,14 @@ impl Controller {
     ) -> Option<EventId> {
         let registration = self.brokers.get_mut(&broker)?;
         registration.controlled_shutdown_offset = None;
-        if registration.fenced {
+        if session_expired {
+            registration.is_tracked = false;
+        }
+        let was_fenced = core::mem::replace(&mut registration.fenced, true);
+        if was_fenced && (step.zookeeper() || self.removal_from_isr(step, broker).is_none()) {
             return None;
         }
 
-        registration.fenced = true;
         let trigger = step.sink.event(|| {
             let kind = EventKind::BrokerFenced {
                 broker,
@@ -130,19 +138,24 @@ impl Controller {
         step: &mut Step<'_, S>,
         broker: BrokerId,
         cause: Cause,
-    ) {
-        let Some(registration) = self.brokers.get_mut(&broker) else {
-            return;
-        };
-        registration.fenced = false;
-        self.advance_offset();
-
+    ) -> Result<(), KafkaError> {
         // A broker reports a new log directory just after it is unfenced, and that report triggers
         // no election (`ReplicationControlManager.handleAssignReplicasToDirs`, `kafka-rules.md` 5.4).
         let exclusions = Exclusions {
-            new_disk: self.new_disks.remove(broker).then_some(broker),
+            unfenced: Some(broker),
+            new_disk: self.new_disks.contains(broker).then_some(broker),
             ..Exclusions::default()
         };
+        let election = match self.partition.leader {
+            Some(_) => None,
+            None => self.leader_and_isr_update(step, exclusions),
+        };
+        self.check_winner(election.as_ref())?;
+
+        self.update_registration(broker, |r| r.fenced = false);
+        self.new_disks.remove(broker);
+        self.advance_offset();
+
         let skipped_for_new_disk = self.stays_leaderless_for_new_disk(step, exclusions);
         let cause = if skipped_for_new_disk {
             cause.number(Quantity::Leo(broker), Offset(0))
@@ -159,10 +172,9 @@ impl Controller {
                 cause,
             )
         });
-        if self.partition.leader.is_none() {
-            let why = because(ChangeReason::Unfenced(broker), Rule::Unfence, trigger);
-            self.update_leader_and_isr(step, exclusions, why);
-        }
+        let why = because(ChangeReason::Unfenced(broker), Rule::Unfence, trigger);
+        self.commit(step, election, why);
+        Ok(())
     }
 
     /// Whether the partition stays leaderless only because the broker in `exclusions.new_disk` had
@@ -226,13 +238,18 @@ impl Controller {
         broker: BrokerId,
         why: super::ChangeCause,
     ) {
+        self.commit(step, self.removal_from_isr(step, broker), why);
+    }
+
+    /// Builds the change that removes a broker from the ISR, if it is a member.
+    fn removal_from_isr<S>(&self, step: &Step<'_, S>, broker: BrokerId) -> Option<BuiltChange> {
         if !self.partition.isr.contains(broker) {
-            return;
+            return None;
         }
         let exclusions = Exclusions {
             remove: Some(broker),
             ..Exclusions::default()
         };
-        self.update_leader_and_isr(step, exclusions, why);
+        self.leader_and_isr_update(step, exclusions)
     }
 }

@@ -6,6 +6,7 @@ use crate::kafka::cause::{Cause, Quantity, Rule};
 use crate::kafka::error::KafkaError;
 use crate::kafka::ids::{BrokerId, MetadataOffset};
 use crate::kafka::message::{HeartbeatRequest, HeartbeatResponse};
+use crate::kafka::release::Feature;
 use crate::kafka::sink::Sink;
 
 /// A broker's state as the controller sees it (`BrokerControlState`).
@@ -111,26 +112,35 @@ impl Controller {
         let (current, next) = match state.zip(self.next_broker_state(request, leads)) {
             Some(transition) if has_current_epoch => transition,
             _ => {
-                let release = step.settings.release;
-                return HeartbeatResponse {
-                    error: Some(release.error_for(KafkaError::StaleBrokerEpoch)),
-                    is_fenced: true,
-                    should_shut_down: false,
-                };
+                return rejection(
+                    step.settings
+                        .release
+                        .error_for(KafkaError::StaleBrokerEpoch),
+                );
             }
         };
 
-        let now = step.now;
-        self.update_registration(broker, |r| r.last_contact = r.last_contact.max(now));
+        self.update_registration(broker, |r| {
+            r.last_contact = r.last_contact.max(step.now);
+            r.is_tracked = step.kraft_has(Feature::FencedBrokerKeepsSession);
+        });
         let next = if step.zookeeper() {
             self.zookeeper_heartbeat(step, request)
+        } else if let Err(error) = self.change_broker_state(step, request, current, next) {
+            return rejection(error);
         } else {
-            self.change_broker_state(step, request, current, next);
             next
         };
 
+        // Applying the record that unfences a broker overwrites the offset that it just reported.
+        let is_offset_reset = (current, next) == (BrokerState::Fenced, BrokerState::Unfenced)
+            && step.kraft_has(Feature::UnfencingResetsOffset);
         self.update_registration(broker, |r| {
-            r.metadata_offset = request.metadata_offset;
+            r.metadata_offset = if is_offset_reset {
+                MetadataOffset(0)
+            } else {
+                request.metadata_offset
+            };
             if next.fenced() {
                 r.controlled_shutdown_offset = None;
             }
@@ -148,16 +158,16 @@ impl Controller {
         request: &HeartbeatRequest,
         current: BrokerState,
         next: BrokerState,
-    ) {
+    ) -> Result<(), KafkaError> {
         if current == next {
-            return;
+            return Ok(());
         }
         let broker = request.broker;
         match next {
             BrokerState::Unfenced => {
                 let cause = Cause::of(Rule::Unfence)
                     .number(Quantity::BrokerEpoch(broker), request.broker_epoch);
-                self.unfence_now(step, broker, cause);
+                self.unfence_now(step, broker, cause)?;
             }
             BrokerState::ControlledShutdown => self.enter_controlled_shutdown(step, broker),
             BrokerState::Fenced => {
@@ -167,11 +177,24 @@ impl Controller {
                 self.fence_now(step, broker, false, Cause::of(Rule::ShutdownNow));
             }
         }
+        Ok(())
     }
 
-    fn update_registration(&mut self, broker: BrokerId, change: impl FnOnce(&mut Registration)) {
+    pub(super) fn update_registration(
+        &mut self,
+        broker: BrokerId,
+        change: impl FnOnce(&mut Registration),
+    ) {
         if let Some(registration) = self.brokers.get_mut(&broker) {
             change(registration);
         }
+    }
+}
+
+fn rejection(error: KafkaError) -> HeartbeatResponse {
+    HeartbeatResponse {
+        error: Some(error),
+        is_fenced: true,
+        should_shut_down: false,
     }
 }

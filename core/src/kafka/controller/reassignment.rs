@@ -15,7 +15,8 @@ impl Controller {
     ///
     /// # Errors
     /// INVALID_REPLICA_ASSIGNMENT for an empty target, an unknown broker or, with ZooKeeper, an
-    /// added broker that is not alive; REQUEST_TIMED_OUT if the controller is down.
+    /// added broker that is not alive; UNKNOWN_SERVER_ERROR if an added broker would be elected;
+    /// REQUEST_TIMED_OUT if the controller is down.
     pub fn reassign<S: Sink>(
         &mut self,
         context: &Context<'_>,
@@ -75,6 +76,7 @@ impl Controller {
         }
 
         let built = builder.build();
+        self.check_winner(built.as_ref())?;
         let why = because(ChangeReason::Reassignment, Rule::Reassignment, None);
         self.commit(step, built, why);
         Ok(())

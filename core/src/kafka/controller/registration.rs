@@ -7,25 +7,23 @@ use crate::kafka::error::KafkaError;
 use crate::kafka::event::{ChangeReason, EventKind};
 use crate::kafka::ids::{BrokerEpoch, BrokerId, EventId, MetadataOffset, Millis};
 use crate::kafka::message::{RegistrationRequest, RegistrationResponse};
+use crate::kafka::release::Feature;
 use crate::kafka::settings::Settings;
 use crate::kafka::sink::Sink;
 
 impl Controller {
-    /// Whether the broker is unfenced and has made contact within `broker.session.timeout.ms`
-    /// (`BrokerHeartbeatManager.hasValidSession`). Unlike this model, Kafka 4.x also lets
-    /// heartbeats keep a fenced broker's session valid. The only effect is that the broker's
-    /// restart takes longer.
+    /// Whether the broker has a session, and has made contact within `broker.session.timeout.ms`
+    /// (`BrokerHeartbeatManager.hasValidSession`).
     pub fn has_valid_session(&self, settings: &Settings, now: Millis, broker: BrokerId) -> bool {
         self.brokers.get(&broker).is_some_and(|registration| {
             let since_contact = now.since(registration.last_contact);
-            !registration.fenced && since_contact <= settings.session_timeout
+            registration.has_session() && since_contact <= settings.session_timeout
         })
     }
 
     /// Registers a broker (`ClusterControlManager.registerBroker`). A restarted broker is rejected
-    /// while its previous session is valid, unless it was in controlled shutdown. With KRaft, a
-    /// newly registered broker stays fenced until a heartbeat shows that its metadata has caught
-    /// up.
+    /// while its previous session is valid. With KRaft, a newly registered broker stays fenced
+    /// until a heartbeat shows that its metadata has caught up.
     pub(super) fn register<S: Sink>(
         &mut self,
         step: &mut Step<'_, S>,
@@ -38,30 +36,42 @@ impl Controller {
             .filter(|r| r.incarnation == request.incarnation);
         if let Some(old) = &existing
             && same_process.is_none()
+            && self.has_valid_session(step.settings, step.now, broker)
         {
-            let valid = self.has_valid_session(step.settings, step.now, broker);
-            if valid && !old.in_controlled_shutdown {
-                return refuse(step, broker, old);
-            }
+            return refuse_duplicate(step, broker, old);
         }
-
-        let epoch = BrokerEpoch(self.offset.0.saturating_add(1));
-        // A process that registers again keeps its fencing and shutdown state.
-        let fenced = same_process.map_or(!step.zookeeper(), |r| r.fenced);
-        let registration = Registration {
-            epoch,
-            incarnation: request.incarnation,
-            fenced,
-            in_controlled_shutdown: same_process.is_some_and(|r| r.in_controlled_shutdown),
-            controlled_shutdown_offset: same_process.and_then(|r| r.controlled_shutdown_offset),
-            metadata_offset: MetadataOffset(0),
-            registered_at: MetadataOffset(epoch.0),
-            last_contact: step.now,
-            kept_fenced: same_process.is_some_and(|r| r.kept_fenced),
-        };
 
         let stored_epoch = existing.as_ref().map(|r| r.epoch);
         let clean = stored_epoch.is_some() && request.previous_broker_epoch == stored_epoch;
+        if same_process.is_none() && self.revokes_eligibility(step, clean) {
+            let (built, _) = self.removal_from_isr_and_elr(step, broker);
+            if let Err(error) = self.check_winner(built.as_ref()) {
+                return refuse(step, broker, error, Cause::of(Rule::WinnerHasNoReplica));
+            }
+        }
+
+        let epoch = match same_process {
+            Some(old) if step.kraft_has(Feature::RegistrationKeepsEpoch) => old.epoch,
+            _ => BrokerEpoch(self.offset.0.saturating_add(1)),
+        };
+        let last_contact = match same_process {
+            Some(old) if step.kraft_has(Feature::FencedBrokerKeepsSession) => old.last_contact,
+            _ => step.now,
+        };
+        // A process that registers again keeps its session, and its fencing and shutdown state.
+        let registration = Registration {
+            epoch,
+            incarnation: request.incarnation,
+            fenced: same_process.map_or(!step.zookeeper(), |r| r.fenced),
+            in_controlled_shutdown: same_process.is_some_and(|r| r.in_controlled_shutdown),
+            controlled_shutdown_offset: None,
+            metadata_offset: MetadataOffset(0),
+            registered_at: MetadataOffset(epoch.0),
+            last_contact,
+            is_tracked: same_process.is_some_and(|r| r.is_tracked),
+            kept_fenced: same_process.is_some_and(|r| r.kept_fenced),
+        };
+
         let trigger = step.sink.event(|| {
             let kind = EventKind::BrokerRegistered {
                 broker,
@@ -105,11 +115,16 @@ impl Controller {
     ) {
         let reason = ChangeReason::Registered { broker, clean };
         let why = because(reason, Rule::ShutdownDetection, trigger);
-        if self.elr_enabled && !clean && step.rules.unclean_registration_leaves_elr {
+        if self.revokes_eligibility(step, clean) {
             self.leave_isr_and_elr(step, broker, why);
         } else {
             self.remove_from_isr(step, broker, why);
         }
+    }
+
+    /// Whether a broker that registers after such a shutdown leaves the ELR.
+    fn revokes_eligibility<S>(&self, step: &Step<'_, S>, clean: bool) -> bool {
+        self.elr_enabled && !clean && step.rules.unclean_registration_leaves_elr
     }
 
     /// Applies the partition change for a clean or unclean shutdown without registering the broker.
@@ -126,7 +141,7 @@ impl Controller {
     }
 }
 
-fn refuse<S: Sink>(
+fn refuse_duplicate<S: Sink>(
     step: &mut Step<'_, S>,
     broker: BrokerId,
     old: &Registration,
@@ -136,13 +151,21 @@ fn refuse<S: Sink>(
     } else {
         KafkaError::DuplicateBrokerRegistration
     };
-    step.sink.event(|| {
-        let cause = Cause::of(Rule::DuplicateRegistration)
-            .number(Quantity::BrokerEpoch(broker), old.epoch)
-            .number(Quantity::LastContact(broker), old.last_contact)
-            .number(Quantity::Waited, step.now.since(old.last_contact))
-            .number(Quantity::SessionTimeout, step.settings.session_timeout);
-        (EventKind::RegistrationRefused { broker, error }, cause)
-    });
+    let cause = Cause::of(Rule::DuplicateRegistration)
+        .number(Quantity::BrokerEpoch(broker), old.epoch)
+        .number(Quantity::LastContact(broker), old.last_contact)
+        .number(Quantity::Waited, step.now.since(old.last_contact))
+        .number(Quantity::SessionTimeout, step.settings.session_timeout);
+    refuse(step, broker, error, cause)
+}
+
+fn refuse<S: Sink>(
+    step: &mut Step<'_, S>,
+    broker: BrokerId,
+    error: KafkaError,
+    cause: Cause,
+) -> RegistrationResponse {
+    step.sink
+        .event(|| (EventKind::RegistrationRefused { broker, error }, cause));
     RegistrationResponse { result: Err(error) }
 }

@@ -207,7 +207,7 @@ impl Journal {
             format!(
                 "elr={}, lastKnownElr={}, ",
                 java_list(&partition.elr.to_string()),
-                java_list(&joined(&partition.last_known_elr))
+                java_list(&joined(&partition.stored_last_known_elr()))
             )
         } else {
             String::new()
@@ -231,7 +231,7 @@ impl Journal {
     /// (`PartitionRegistration.maybeLogPartitionChange`).
     fn unclean_election_message(&self, before: &PartitionState, after: &PartitionState) -> String {
         let set = |set: &BrokerSet| java_list(&set.to_string());
-        let list = |list: &[BrokerId]| java_list(&joined(list));
+        let last_known = |it: &PartitionState| java_list(&joined(&it.stored_last_known_elr()));
         let pairs = [
             ("isr", set(&before.isr), set(&after.isr)),
             (
@@ -250,11 +250,7 @@ impl Journal {
                 after.leader_epoch.to_string(),
             ),
             ("elr", set(&before.elr), set(&after.elr)),
-            (
-                "lastKnownElr",
-                list(&before.last_known_elr),
-                list(&after.last_known_elr),
-            ),
+            ("lastKnownElr", last_known(before), last_known(after)),
             (
                 "partitionEpoch",
                 before.partition_epoch.to_string(),

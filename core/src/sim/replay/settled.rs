@@ -49,6 +49,9 @@ pub(super) fn replay(
 
         let first_event = driver.recorder.events.len();
         driver.perform(&step.actions);
+        if let Some(wait) = heartbeat_wait(trace, step) {
+            driver.run_until(driver.simulation.now.plus(wait));
+        }
         known.after(trace, step);
 
         let compare = |driver: &Driver<'_>| compare_step(trace, step, &known, driver, first_event);
@@ -140,6 +143,12 @@ fn preserve_fencing_order(driver: &mut Driver<'_>, step: &TraceStep, recorded_pa
     if undetected && recorded_pause >= heartbeat && step.actions.iter().any(kills) {
         driver.run_until(driver.simulation.now.plus(heartbeat));
     }
+}
+
+/// The time to wait after `step` if it restores a broker's links. A real broker sends its queued
+/// heartbeat as soon as it reconnects, while the model's next one can fall after the observation.
+pub fn heartbeat_wait(trace: &Trace, step: &TraceStep) -> Option<Millis> {
+    matches!(step.actions[..], [Action::Heal(_)]).then_some(trace.settings.heartbeat_interval)
 }
 
 /// Delays a step until the pending sends are as close to their timeouts as they were in the

@@ -41,7 +41,7 @@ impl Charts {
             return self;
         }
 
-        let scenes = scenes.map(|scene| (scene.start.at, scene.end.at));
+        let scenes = scenes.map(|scene| (scene.start.at, scene.busy_until));
         self.fold = long_gap(scenes.collect(), self.range).map(|times| {
             let wait = duration(times.1.since(times.0));
             let labels = [say!(text, TimelineLater, wait = wait.clone()), wait];

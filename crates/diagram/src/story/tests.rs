@@ -358,7 +358,7 @@ fn cuts_share_a_title_only_if_they_share_a_broker() {
 #[test]
 fn a_step_that_the_next_one_interrupts_has_not_failed() {
     let story = lines(
-        &[&run("stop 2 / stop 3 / at 9s start 2 / at 9s start 3")],
+        &[&run("stop 2 / stop 3 / at 12s start 2 / at 12s start 3")],
         None,
     );
     let last = story.last().unwrap();
@@ -688,7 +688,7 @@ fn a_hw_lag_has_a_length_only_if_the_follower_catches_up() {
 #[test]
 fn a_committed_record_stays_committed_when_restarts_lower_every_hw() {
     let run = run(
-        "set client=java min.insync.replicas=1 unclean=true / then produce / then stop 2,3 / then produce / then kill 1 \
+        "set client=java min.insync.replicas=1 unclean=true / then produce / then stop 2,3 / after 10s produce / then kill 1 \
          / then start 2 / then start 3 / then start 1",
     );
     let story = lines(&[&run], None);

@@ -289,7 +289,7 @@ fn the_first_screen_prints_its_story() {
         26,
         "NOT_ENOUGH_REPLICAS ISR {1} is below the required 2",
     );
-    assert_says(&lines, 10_125, "10.1 s later: broker 1's session expires");
+    assert_says(&lines, 10_125, "8.1 s later: broker 1's session expires");
     assert_says(&lines, 10_125, "Unclean election: broker 2");
     assert_says(&lines, 10_126, "Broker 2 leads without m2");
 }

@@ -38,6 +38,7 @@ const SOURCE_FILES: &[&str] = &[
     "metadata/src/main/java/org/apache/kafka/controller/ClusterControlManager.java",
     "metadata/src/main/java/org/apache/kafka/controller/BrokerHeartbeatManager.java",
     "metadata/src/main/java/org/apache/kafka/controller/ConfigurationControlManager.java",
+    "metadata/src/main/java/org/apache/kafka/metadata/PartitionRegistration.java",
     "clients/src/main/java/org/apache/kafka/clients/NetworkClient.java",
     "clients/src/main/java/org/apache/kafka/clients/producer/KafkaProducer.java",
     "clients/src/main/java/org/apache/kafka/clients/producer/internals/Sender.java",

@@ -354,6 +354,7 @@ impl Narrator<'_> {
         Some(match rule {
             Rule::Registration => say!(text, WhyRegistration),
             Rule::DuplicateRegistration => say!(text, WhyDuplicateRegistration),
+            Rule::WinnerHasNoReplica => say!(text, WhyWinnerHasNoReplica),
             Rule::ShutdownDetection => say!(text, WhyShutdownDetection),
             Rule::SessionExpired => {
                 let max = cause.millis(Quantity::SessionTimeout);

@@ -1,7 +1,6 @@
 //! Tables of the controller's state.
 
 use highwater_core::kafka::cluster::Cluster;
-use highwater_core::kafka::ids::BrokerId;
 use highwater_i18n::Key;
 
 use super::table::InspectorTable;
@@ -11,12 +10,6 @@ pub fn partition_table(cluster: &Cluster) -> InspectorTable {
     let controller = &cluster.controller;
     let partition = &controller.partition;
     let config = &controller.config;
-    let ids = |ids: &[BrokerId]| {
-        ids.iter()
-            .map(ToString::to_string)
-            .collect::<Vec<_>>()
-            .join(",")
-    };
 
     let fields = [
         (
@@ -35,7 +28,7 @@ pub fn partition_table(cluster: &Cluster) -> InspectorTable {
         ("elr", partition.elr.to_string(), Key::FieldElr),
         (
             "lastKnownElr",
-            ids(&partition.last_known_elr),
+            ids(&partition.stored_last_known_elr()),
             Key::MeansLastKnownElr,
         ),
         ("leader", or_minus_one(partition.leader), Key::FieldLeaderId),
@@ -101,14 +94,19 @@ pub fn broker_sessions_table(cluster: &Cluster) -> InspectorTable {
             broker.in_controlled_shutdown.to_string(),
             broker.metadata_offset.to_string(),
             broker.last_contact.to_string(),
-            if broker.fenced {
-                "-".to_owned()
-            } else {
+            if broker.has_session() {
                 expiry.to_string()
+            } else {
+                "-".to_owned()
             },
         ]
     });
 
     let name = "controller: BrokerRegistration, BrokerHeartbeatManager";
     InspectorTable::new(name, Key::AboutSessions, columns, rows)
+}
+
+fn ids(ids: &[impl ToString]) -> String {
+    let ids: Vec<String> = ids.iter().map(ToString::to_string).collect();
+    ids.join(",")
 }

@@ -139,6 +139,7 @@ fn build_script(trace: &Trace, isr_tick_phase: Millis, short_pauses: bool) -> Tr
             .iter()
             .filter(|(_, ack)| **ack == Ack::Error(KafkaError::RequestTimedOut));
         let waits = timed_out.map(|(id, _)| Action::AwaitAck(id.clone()));
+        let waits = waits.chain(replay::heartbeat_wait(trace, step).map(Action::Wait));
         for action in step.actions.iter().cloned().chain(waits) {
             let when = pause.take().map_or(When::Settled, When::After);
             scenario.steps.push(Step { when, action });

@@ -19,7 +19,6 @@ const BELIEFS: &str = "[[belief]]\nsays = 'x'\nrows = [3]\n[[belief.prediction]]
 
 /// One mistake per line: file, original text, replacement, and a part of the expected error.
 const LESSON_MISTAKES: &str = r#"
-lesson.toml | = 504ms | = 505ms | lesson.toml:12: claim `wait`: found `505ms`, expected 504ms
 lesson.toml | hw of 1 = | hw of 7 = | lesson.toml:10: claim `leader_hw`: found `hw of 7`
 lesson.toml | B: time | C: time | found `C`, expected one of the runs A, B
 lesson.toml | at = "m2.answered" | at = "m9.answered" | found `m9.answered`
@@ -231,7 +230,7 @@ fn a_folder_of_2f23872f_loads_with_its_lanes() {
 }
 
 /// Loads a lesson folder as `release` saved it, beside the recordings that it cites, and requires
-/// that it has no warnings.
+/// that it has no warnings, except for the one duration that a correction of the model has changed.
 fn load_released(release: &str, slug: &str, recordings: &[&str]) -> Course {
     let repository = repository(release);
     let released = root().join(format!(
@@ -256,7 +255,15 @@ fn load_released(release: &str, slug: &str, recordings: &[&str]) -> Course {
     }
 
     let course = Course::load(&repository, Some(slug)).unwrap();
-    assert!(course.lessons[0].warnings.is_empty());
+    let warnings = course.lessons[0].warnings.iter();
+    let warnings: String = warnings.map(|it| it.message.as_str()).collect();
+    let expected = match slug {
+        "min-isr-is-a-threshold" => {
+            "warning: claim `hidden`: found `836ms`, expected 8.868s, the run's `time from m4.sent to m4.visible`"
+        }
+        _ => "",
+    };
+    assert_eq!(warnings, expected);
     course
 }
 

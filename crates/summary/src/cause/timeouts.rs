@@ -90,8 +90,10 @@ fn had_session(facts: Facts<'_>, registration: &Event, id: BrokerId) -> bool {
         EventKind::BrokerFenced { broker, .. }
         | EventKind::BrokerRegistered { broker, .. }
         | EventKind::ControlledShutdownBegan { broker } => (broker == id).then_some(false),
-        EventKind::BrokerUnfenced { broker, .. }
-        | EventKind::RegistrationRefused { broker, .. } => (broker == id).then_some(true),
+        EventKind::BrokerUnfenced { broker, .. } => (broker == id).then_some(true),
+        EventKind::RegistrationRefused { broker, .. } => {
+            (broker == id).then_some(event.cause.rule == Rule::DuplicateRegistration)
+        }
         _ => None,
     });
     latest.unwrap_or_else(|| !facts.index.status_after_events(0).down.contains(id))

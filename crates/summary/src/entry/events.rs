@@ -271,12 +271,14 @@ fn is_felt(status: &ClusterStatus, broker: BrokerId, kind: FaultKind) -> bool {
     }
 }
 
-/// Whether the controller refuses the registration that follows a broker's `start` at once.
+/// Whether a broker's old session blocks the registration that follows its `start`.
 fn is_refused(facts: Facts<'_>, start: &Event, id: BrokerId) -> bool {
     let later = facts.run.events[start.id.0 as usize..].iter();
     let mut soon = later.take_while(|event| event.at < start.at.plus(LONG_WAIT));
     let response = soon.find_map(|event| match event.kind {
-        EventKind::RegistrationRefused { broker, .. } => (broker == id).then_some(true),
+        EventKind::RegistrationRefused { broker, .. } => {
+            (broker == id).then_some(event.cause.rule == Rule::DuplicateRegistration)
+        }
         EventKind::BrokerRegistered { broker, .. } => (broker == id).then_some(false),
         _ => None,
     });

@@ -135,6 +135,7 @@ fn empty_scene(opening: Opening, first_event: u32, start: Instant, fetch_rows: F
         events: first_event..first_event,
         start,
         end: start,
+        busy_until: start.at,
         pause: Millis(0),
         role: Role::Context,
         is_cause: false,

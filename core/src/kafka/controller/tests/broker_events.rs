@@ -170,10 +170,13 @@ fn controlled_shutdown_moves_leadership_and_waits_for_the_others() {
     assert!(answer.should_shut_down && answer.is_fenced);
     assert!(lab.controller.brokers[&ONE].fenced);
     let epoch = lab.controller.brokers[&ONE].epoch;
-    assert!(
-        lab.register(ONE, 1, Some(epoch)).is_ok(),
-        "a restart is welcome at once"
+    assert_eq!(
+        lab.register(ONE, 1, Some(epoch)),
+        Err(KafkaError::DuplicateBrokerRegistration),
+        "the session outlasts the shutdown"
     );
+    lab.now = lab.now.plus(Millis(9_001));
+    assert!(lab.register(ONE, 1, Some(epoch)).is_ok());
     assert!(lab.record.events.iter().any(|(kind, _)| matches!(
         kind,
         EventKind::BrokerRegistered {

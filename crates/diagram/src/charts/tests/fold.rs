@@ -29,7 +29,7 @@ fn fold_of(scripts: &[&str]) -> Option<(u64, u64)> {
 fn a_long_gap_takes_a_third_of_the_axis_and_the_rest_is_to_scale() {
     let charts = folded(&[FOUR_TOGGLES]);
     let (from, to) = charts.fold().unwrap();
-    assert_eq!((from, to), (Millis(39), Millis(10_125)));
+    assert_eq!((from, to), (Millis(36), Millis(10_125)));
     assert!((charts.fraction(to) - charts.fraction(from) - 1.0 / 3.0).abs() < 1e-9);
 
     let five_ms = |at: Millis| charts.fraction(at.plus(Millis(5))) - charts.fraction(at);
