@@ -96,6 +96,13 @@ impl Lab {
         self.update(|session| session.apply(command));
     }
 
+    /// Moves the playhead to just after the events of a millisecond.
+    pub fn seek_time(self, at: Millis) {
+        self.dispatch(Command::Seek(
+            self.peek(|it| it.instant_after_events_at(at)),
+        ));
+    }
+
     pub fn play_from_start(self) {
         self.dispatch(Command::First);
         self.dispatch(Command::PlayPause);

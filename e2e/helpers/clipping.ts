@@ -3,7 +3,7 @@ import type { FrameLocator, Page } from "@playwright/test";
 
 /**
  * Lists the clipped text of a page or a widget. Only the rows of a diagram may be out of view: in a tall box that scrolls, or
- * in a widget above its "Show the rest" button.
+ * in a widget above its "Show the rest" button. So may those of a timed list that has to scroll.
  */
 export const clippedText = (scope: Page | FrameLocator): Promise<string[]> =>
   scope.getByRole("main").evaluate((main) => {
@@ -13,7 +13,8 @@ export const clippedText = (scope: Page | FrameLocator): Promise<string[]> =>
     const mayHideRows = (box: Element) =>
       box.matches("[data-cut]")
         ? hasRestButton && !box.matches(".chart-box")
-        : box.matches(".timelines-scroll, .messages-scroll") && getComputedStyle(box).overflowY === "auto" && box.clientHeight >= TALL;
+        : box.matches("[data-fit=scrolls] .cause") ||
+          (box.matches(".timelines-scroll, .messages-scroll") && getComputedStyle(box).overflowY === "auto" && box.clientHeight >= TALL);
 
     const fault = (parent: Element, line: DOMRect): string | undefined => {
       // A line's box is a little taller than its letters.

@@ -30,7 +30,8 @@ test("a phone has the toggles in one row below the answer", async ({ page }) => 
   }
 });
 
-test("a loss that a flip leaves alone keeps its cause, also through a link", async ({ page }) => {
+test("a loss that a flip leaves alone keeps its cause on a phone, also through a link", async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
   await open(page, STALLS);
   await toggle(page, "min.insync.replicas", "1").check();
   await expect(page).toHaveURL(/was\./);
@@ -38,7 +39,7 @@ test("a loss that a flip leaves alone keeps its cause, also through a link", asy
   for (const path of [undefined, new URL(page.url()).search]) {
     if (path) await open(page, path);
     await expect(verdict(page).getByRole("strong")).toHaveText(/^Still \d+\srecords lost$/);
-    await expect(presentCause(page)).toHaveText(/\(acks=1\)\. With min\.insync\.replicas=1, /);
+    await expect(presentCause(page)).toHaveText(/\(acks=1\)\. With min\.insync\.replicas=1, /, { useInnerText: true });
   }
 });
 

@@ -15,7 +15,7 @@ test("the keyboard, the pointer and the playhead agree across a fold", async ({ 
 
   await charts.press("Home");
   const fold = await box(charts.locator(".chart-axis.chart-dashed"));
-  for (const ms of [12, 24, 39, 10125]) {
+  for (const ms of [12, 24, 36, 10125]) {
     await charts.press("ArrowRight");
     await expect(charts).toHaveAttribute("aria-valuenow", String(ms));
   }

@@ -160,8 +160,8 @@ for (const [run, query] of [["one run", ""], ["a comparison", "&b.acks=1"]]) {
       const [last, below, rows] = await Promise.all(
         [toggle(page, "min.insync.replicas", "6"), toggle(page, "ELR", "on"), page.locator(".toggle-rows")].map(box),
       );
-      // On a phone, the toggles of one run are one row.
-      if (size === PHONE && !query) expect(last.y).toBeCloseTo(below.y, 0);
+      // The toggles of one run are one row.
+      if (!query) expect(last.y).toBeCloseTo(below.y, 0);
       else expect(last.x + last.width).toBeCloseTo(below.x + below.width, 0);
       expect(last.x + last.width).toBeLessThanOrEqual(rows.x + rows.width);
       expect((await box(name)).height, "the name takes one line").toBeLessThanOrEqual(24);

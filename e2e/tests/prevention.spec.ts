@@ -15,7 +15,7 @@ test("a click applies a change, and Undo takes it back @phone", async ({ page })
   await expectAccessible(page);
   await button(line(page), "ELR on").click();
   await expect(toggle(page, "ELR", "on")).toBeChecked();
-  await expect(verdict(page)).toContainText(/With ELR on, .* Nothing is lost\. Undo/);
+  await expect(verdict(page)).toContainText(/With ELR on, .* Nothing is lost\./);
   await expect(line(page)).toContainText("Try: retries");
   await expect(button(verdict(page), "Undo")).toBeFocused();
   await page.keyboard.press("Enter");
@@ -26,13 +26,13 @@ test("a click applies a change, and Undo takes it back @phone", async ({ page })
 test("Full verdict has every fix, and applying one shows its reply @phone", async ({ page }) => {
   await open(page, LAB);
   const dialog = await openFullVerdict(page);
-  await expect(dialog.getByRole("button")).toHaveText(["Close", "ELR on", "Unclean election off", "min.insync.replicas=3"]);
+  await expect(dialog.getByRole("button", { name: /^\D/ })).toHaveText(["Close", "ELR on", "Unclean election off", "min.insync.replicas=3"]);
   await expect(dialog).toContainText("min.insync.replicas=3 (m2 is refused instead, writes stay stopped)");
 
   await button(dialog, "min.insync.replicas=3").click();
   await expect(dialog).toHaveCount(0);
   await expect(toggle(page, "min.insync.replicas", "3")).toBeChecked();
-  await expect(presentCause(page)).toHaveText(/^With min\.insync\.replicas=3, .*too few for an ack\. Nothing is lost, but writes stay stopped\.\s*$/);
+  await expect(presentCause(page)).toHaveText(/^With min\.insync\.replicas=3, .*too few for an ack\. Nothing is lost, but writes stay stopped\./);
   await expect(presentCause(page)).toBeInViewport({ ratio: 0.99 });
   await button(verdict(page), "Undo").click();
   await expect(toggle(page, "min.insync.replicas", "2")).toBeChecked();

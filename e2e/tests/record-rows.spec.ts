@@ -23,7 +23,8 @@ test("the rows line up, count a loss, and locate the record that is pointed at @
   for (const name of NAMES) expect(await box(marks(page, name))).toMatchObject({ x, width });
 
   const point = (x: number, y: number) => (hasTouch ? page.touchscreen.tap(x, y) : page.mouse.move(x, y));
-  await point(x + (width * 20.5) / 60, y + 12);
+  // 12 of the 20 records before m21 are folded away, so that 60 fit 48 columns.
+  await point(x + (width * 8.5) / 48, y + 12);
   await expect(row(page, "Broker 2").getByText("m21: offset 7, epoch 1")).toBeInViewport();
   await expect(row(page, "Broker 1").getByText("m21: not in this log")).toBeInViewport();
   await point(2, y);

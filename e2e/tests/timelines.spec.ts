@@ -132,7 +132,7 @@ test("Charts has a ribbon for each broker, and pointing at the plot gives their 
 });
 
 test("Charts repeats the answer's durations, and draws no playhead beyond its axis", async ({ page }) => {
-  await open(page, "?script=set_client=java~0_traffic_every_500ms_for_90s~8.2s_kill_1&v=1");
+  await open(page, "?script=set_client=java~0_traffic_every_500ms_for_90s~8.2s_kill_1&at=end&v=1");
   const charts = timelines(page).getByRole("slider");
   for (const duration of [/stopped for 9\.9\ss/, /nothing new for 9\.9\ss/]) {
     await expect(verdict(page)).toContainText(duration);

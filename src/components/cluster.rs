@@ -101,7 +101,7 @@ pub fn ClusterView(
         });
         let context = lab.select(move |it| {
             if is_stage {
-                Some(it.stage_context(&lab.result(side), parts.get()))
+                Some(it.stage_context(&lab.result(side)))
             } else {
                 it.row_context(&lab.result(side), parts.get())
             }

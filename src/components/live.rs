@@ -46,10 +46,9 @@ pub fn use_causes() -> Memo<Vec<CauseOfRun>> {
     let lab = use_lab();
     let text = use_run_text();
 
-    let page_text = use_text();
     let forecast = use_forecast(move || {
         lab.present.get()?;
-        lab.with_content(|session| session.open_wait(page_text))
+        lab.with_content(Session::open_wait)
     });
     let of_run = move |side, present: Option<Instant>| {
         let text = &text.get();

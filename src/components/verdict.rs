@@ -8,14 +8,17 @@ pub mod tiles;
 
 use highwater_diagram::with_non_breaking_durations;
 use highwater_i18n::say;
+use highwater_lab::cause::Cause;
 use highwater_lab::session::playback::Progress;
+use leptos::html::Div;
 use leptos::prelude::*;
 
 use self::full::Findings;
 use self::tiles::AnswerTiles;
 use super::live::{CauseOfRun, PresentCause, use_causes};
 use super::remark::{NoEffectRemark, UndoFlip};
-use crate::i18n::use_text;
+use crate::browser::fit::shrink_to_fit;
+use crate::i18n::{use_run_text, use_text};
 use crate::store::use_lab;
 
 /// Shows the outcome of run A, and of run B during a comparison. It is hidden while
@@ -68,12 +71,42 @@ fn Explanation(progress: Memo<Option<Progress>>) -> impl IntoView {
             </p>
         }
     };
+    // The entries of a single run take the place of its key entry, if they fit.
+    let lab = use_lab();
+    let run_text = use_run_text();
+    let entries = Memo::new(move |_| {
+        let run = lab.run.get();
+        let text = &run_text.get();
+        let cause = Cause::of_result(text, &run, None, run.answer().main_part());
+        let is_wanted = cause.key.is_some() && lab.run_b.read().is_none() && !has_reply.get();
+        is_wanted.then(|| with_non_breaking_durations(&cause.run_on(text)))
+    });
+    let node = NodeRef::<Div>::new();
+    let has_entries = RwSignal::new(false);
+    let restore = move || {
+        has_entries.set(entries.read().is_some());
+        !is_open.get()
+    };
+    shrink_to_fit(node, restore, move |_, _| {
+        has_entries.set(false);
+        false
+    });
+    let words = move || match entries
+        .get()
+        .filter(|_| has_entries.get() && !is_open.get())
+    {
+        Some(entries) => {
+            view! { <p class="verdict-cause verdict-entries">{entries}" "</p> }.into_any()
+        }
+        None => causes.get().into_iter().map(line).collect_view().into_any(),
+    };
+
     view! {
-        <div class="verdict-words">
+        <div class="verdict-words" node_ref=node>
             <small class="verdict-label" hidden=move || progress.get() != Some(Progress::Midway)>
                 {say!(use_text(), EndResult)}
             </small>
-            {move || causes.get().into_iter().map(line).collect_view()}
+            {words}
             <UndoFlip has_reply />
             <Disclosure is_open />
             <Show when=move || is_open.get()><div class="verdict-full"><Findings /></div></Show>

@@ -31,6 +31,7 @@ use crate::components::records::RecordsTable;
 use crate::components::run_key::RunKey;
 use crate::components::run_warnings::RunWarnings;
 use crate::components::running_cluster::RunningCluster;
+use crate::components::timelines::charts::HasChips;
 use crate::components::timelines::scroll;
 use crate::components::toggles::Toggles;
 use crate::components::verdict::Verdict;
@@ -160,6 +161,9 @@ fn Content(widget: Widget) -> impl IntoView {
     let at_question = lab.select(|session| session.until() == Some(session.playhead()));
     let note = Signal::derive(move || at_question.get().then(|| say!(text, LessonWaiting)));
     let has_few_records = move || lab.run.read().verdict.records.len() <= MAX_LISTED_RECORDS;
+    if figure.answer == AnswerLength::Why {
+        provide_context(HasChips);
+    }
     let asking = lab.select(|session| session.question().is_some());
     // On a phone, Play can be a screen below the row that it starts with.
     let reveal_story = move |event: MouseEvent| {
@@ -183,7 +187,7 @@ fn Content(widget: Widget) -> impl IntoView {
         })}
         <RunWarnings only=WarningSeverity::Warning />
         {(figure.answer == AnswerLength::Full).then(|| view! { <Verdict /><Clamp><PreventedByLine /></Clamp> })}
-        {(figure.answer == AnswerLength::Short).then(|| view! { <FigureAnswer /> })}
+        {figure.answer.is_one_result().then(|| view! { <FigureAnswer length=figure.answer /> })}
         <Diagrams parts=figure.parts expanded=widget.expanded />
         {figure.parts.has(FigurePart::Player).then(|| view! { <Playback note on:click=reveal_story /> })}
         <Show when=move || widget.expanded.get() && !asking.get() && !lab.is_live.get()>

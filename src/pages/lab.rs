@@ -33,6 +33,7 @@ use leptos::prelude::*;
 use crate::components::cluster::ClusterOverrides;
 use crate::components::playback::StagePlayback;
 use crate::components::screen::stage::Stage;
+use crate::components::timelines::charts::HasChips;
 use crate::i18n::{Localized, use_language};
 use crate::lab_handover;
 use crate::store::Lab;
@@ -52,11 +53,12 @@ use state::{Modal, Page, use_page};
 pub fn LabPage() -> impl IntoView {
     let handed_over = lab_handover::take();
     let entry = Entry::enter();
-    let lab = Lab::new(Session::from_link(entry.query()));
+    let lab = Lab::new(Session::for_lab(entry.query()));
     let page = Page::new(lab);
     let language = use_language();
     provide_context(lab);
     provide_context(page);
+    provide_context(HasChips);
 
     Effect::new(move || {
         let text = language.text();

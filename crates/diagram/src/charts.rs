@@ -14,6 +14,7 @@
 //! which `style/charts.css` styles.
 
 mod axes;
+mod chips;
 mod client;
 mod describe;
 mod draw;
@@ -46,9 +47,10 @@ use crate::side::Side;
 use crate::steps::labels::{clock_time, duration};
 use crate::view::{Panel, Source, TimelineOptions, all_brokers};
 pub use axes::{Axes, live_axis_length};
+pub use chips::Chip;
 pub use client::{Band, ClientTrack, Dot};
 pub use draw::{Frame, Heights};
-pub use drawing::{ChartDrawing, Track, TrackArea};
+pub use drawing::{ChartDrawing, PlacedChip, Track, TrackArea};
 use fold::Fold;
 pub use incidents::IncidentKind;
 use incidents::incident_bars;
@@ -84,6 +86,8 @@ pub struct Charts {
     /// See [`Charts::hold_axes`].
     held_lag: u64,
     fold: Option<Fold>,
+    /// See [`Charts::with_chips`].
+    chips: Option<Vec<Chip>>,
     words: draw::Words,
     /// Run A, then run B if there is one. Lanes may append further runs that only fix the layout.
     runs: Vec<Tracks>,
@@ -230,6 +234,7 @@ impl Charts {
             is_cropped: false,
             held_lag: 0,
             fold: None,
+            chips: None,
             words: draw::Words::new(text),
             runs: runs
                 .map(|(source, passages)| Tracks::new(source, passages, &brokers, scope, text))

@@ -2,6 +2,7 @@
 //! `style/export.css`.
 
 mod answer;
+mod entries;
 mod flow;
 mod legend;
 mod outcomes;
@@ -12,6 +13,7 @@ mod wrap;
 use std::fmt::Write;
 
 pub use answer::{draw_result_line, draw_result_tiles};
+pub use entries::draw_entries;
 use flow::TextFlow;
 pub use flow::TextStyle;
 pub use legend::draw_legend;

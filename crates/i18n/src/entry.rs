@@ -7,7 +7,6 @@ mod loss;
 mod wait;
 
 use highwater_core::kafka::ids::Millis;
-use highwater_summary::answer::Loss;
 use highwater_summary::entry::{Entry, EntryEffect, EntryList};
 use highwater_summary::prevention::Traffic;
 use highwater_summary::{Answer, Part, Phase, Service, ServiceOutage, Timeout};
@@ -28,6 +27,8 @@ pub struct EntryText {
     pub at: Millis,
     /// The sentence of the event, or else of the first effect.
     pub event: String,
+    /// The part of `event` that gives a timeout's setting. May be empty.
+    pub setting: String,
     /// The sentences that follow it. May be empty.
     pub effects: String,
     pub is_key: bool,
@@ -39,6 +40,14 @@ impl EntryText {
     /// For example, "10.6 s".
     pub fn time(&self) -> String {
         duration(self.at)
+    }
+
+    /// The event's words before its setting, that setting, and the words after it.
+    pub fn event_parts(&self) -> [&str; 3] {
+        match self.event.split_once(&self.setting) {
+            Some((before, after)) => [before, &self.setting, after],
+            None => [&self.event, "", ""],
+        }
     }
 
     /// The event and its effects.
@@ -61,9 +70,10 @@ pub fn describe_list(text: &Text, list: &EntryList) -> Vec<EntryText> {
         EntryText {
             at: entry.at,
             event: sentences.next().unwrap_or_default(),
+            setting: with_timeout(text, String::new(), timeout),
             effects: text.sentences(sentences),
             is_key: list.key == Some(index),
-            is_loss: largest_loss(entry).is_some(),
+            is_loss: entry.largest_loss().is_some(),
         }
     };
     list.entries.iter().enumerate().map(describe).collect()
@@ -80,7 +90,7 @@ pub fn format_list(text: &Text, list: &EntryList) -> Vec<String> {
 /// The key entry as it is shown without its list: with its main effect and the deciding setting.
 pub fn describe_key_entry(text: &Text, list: &EntryList) -> Option<String> {
     let entry = list.key_entry()?;
-    let effects = if let Some(loss) = largest_loss(entry) {
+    let effects = if let Some(loss) = entry.largest_loss() {
         vec![loss::with_deciding_setting(text, loss, list.has_traffic)]
     } else if let Some((traffic, phase)) = waits(entry).pop() {
         vec![with_timeout(
@@ -174,12 +184,4 @@ fn waits(entry: &Entry) -> Vec<(Traffic, &Phase)> {
         }
     }
     waits
-}
-
-fn largest_loss(entry: &Entry) -> Option<&Loss> {
-    let losses = entry.effects.iter().filter_map(|effect| match effect {
-        EntryEffect::Lost(loss) => Some(loss),
-        _ => None,
-    });
-    losses.max_by_key(|loss| loss.count())
 }

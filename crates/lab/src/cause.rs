@@ -1,9 +1,11 @@
 //! The words that explain a run: its entries, and the lines that follow them.
 
+use highwater_core::kafka::ids::EventId;
 use highwater_core::sim::Instant;
 use highwater_i18n::entry::{self, EntryText, describe_key_entry, describe_list};
 use highwater_i18n::headline::paragraph;
 use highwater_i18n::{Text, say};
+use highwater_summary::entry::EntryList;
 use highwater_summary::forecast::OpenWait;
 use highwater_summary::{Finding, NoteFinding, Part};
 
@@ -17,6 +19,10 @@ const MAX_FULL_ENTRIES: usize = 30;
 /// one, and else the whole run.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Cause {
+    /// The reply to a flip. It stands above the rest, and replaces it where there is little room.
+    pub reply: Vec<String>,
+    /// The key entry, if a reply that replaces the rest would not mention a bad result.
+    pub lead: Option<String>,
     pub entries: Vec<EntryText>,
     /// The key entry with its deciding setting, which replaces a list that does not fit.
     pub key: Option<String>,
@@ -34,17 +40,16 @@ impl Cause {
 
     /// The list of the tile of `part`, or in live play of the present incident.
     pub fn of_result(text: &Text, run: &RunResult, present: Option<Instant>, part: Part) -> Cause {
-        if let Some(now) = present {
-            let list = Present::new(text, run, now).entries().of_latest_incident();
+        if present.is_some() {
+            let list = list(run, present, part);
             let key = statement(text, run, present, part);
             if list.entries.is_empty() {
                 return Cause::of_lines(key.into_iter().collect());
             }
-            let (entries, lines) = (describe_list(text, &list), Vec::new());
             return Cause {
-                entries,
+                entries: describe_list(text, &list),
                 key,
-                lines,
+                ..Cause::default()
             };
         }
 
@@ -62,6 +67,7 @@ impl Cause {
             entries: describe_list(text, &explanation.list),
             key: describe_key_entry(text, &explanation.list),
             lines: closing.map(|(_, it)| paragraph(text, it)).collect(),
+            ..Cause::default()
         }
     }
 
@@ -69,7 +75,7 @@ impl Cause {
     pub fn in_full(text: &Text, run: &RunResult, present: Option<Instant>) -> Cause {
         let answer = run.answer();
         let (mut list, mut lines) = match present {
-            Some(now) => (Present::new(text, run, now).entries(), Vec::new()),
+            Some(now) => (run.entries_until(now), Vec::new()),
             None => (answer.entries.clone(), run.headline(text).details),
         };
 
@@ -81,12 +87,26 @@ impl Cause {
             };
             lines.insert(0, say!(text, EntriesInStory, n));
         }
-        let entries = describe_list(text, &list);
         Cause {
-            entries,
-            key: None,
+            entries: describe_list(text, &list),
             lines,
+            ..Cause::default()
         }
+    }
+
+    /// The entries with their times, as one paragraph.
+    pub fn run_on(&self, text: &Text) -> String {
+        let timed =
+            |it: &EntryText| say!(text, AnswerLine, name = it.time(), value = it.words(text));
+        text.sentences(self.entries.iter().map(timed))
+    }
+}
+
+/// The entries of the tile of `part`, or in live play of the present incident.
+pub fn list(run: &RunResult, present: Option<Instant>, part: Part) -> EntryList {
+    match present {
+        Some(now) => run.entries_until(now).of_latest_incident(),
+        None => run.answer().explain(part).list,
     }
 }
 
@@ -103,25 +123,31 @@ pub fn statement(
         return entry::main_statement(text, run.answer(), part).filter(|_| !is_hint);
     };
 
-    let present = Present::new(text, run, now);
-    let entries = present.entries();
+    let entries = run.entries_until(now);
     let loss = (part == Part::Data).then(|| describe_key_entry(text, &entries.of_losses()));
     let newest = || describe_key_entry(text, &entries.of_latest_incident());
     loss.flatten()
         .or_else(newest)
-        .or_else(|| Some(present.describe_acks()))
+        .or_else(|| Some(Present::new(text, run, now).describe_acks()))
+}
+
+impl RunResult {
+    /// Every entry that live play knows at `now`.
+    pub fn entries_until(&self, now: Instant) -> EntryList {
+        let next_event = EventId(self.run.events_before(now) as u32);
+        let losses = &self.summary.losses;
+        self.answer().entries.until(losses, now.at, next_event)
+    }
 }
 
 impl Session {
     /// The wait of a single run whose end a forecast should tell.
-    pub fn open_wait(&self, text: &Text) -> Option<OpenWait> {
+    pub fn open_wait(&self) -> Option<OpenWait> {
         if self.compared().is_some() || !self.errors().is_empty() {
             return None;
         }
         match self.present() {
-            Some(now) => {
-                OpenWait::in_live_play(&Present::new(text, self.result(), now).entries().entries)
-            }
+            Some(now) => OpenWait::in_live_play(&self.result().entries_until(now).entries),
             None => OpenWait::at_end(self.result().answer()),
         }
     }

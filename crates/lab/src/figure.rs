@@ -26,6 +26,8 @@ pub enum AnswerLength {
     Off,
     /// A [`ShortAnswer`](crate::short_answer::ShortAnswer).
     Short,
+    /// The result and its timed list, whose times Charts repeats.
+    Why,
     /// The four tiles, their cause and the fixes.
     Full,
 }
@@ -35,11 +37,17 @@ impl AnswerLength {
         self != AnswerLength::Off
     }
 
+    /// Whether it is one result, rather than the four tiles.
+    pub fn is_one_result(self) -> bool {
+        matches!(self, AnswerLength::Short | AnswerLength::Why)
+    }
+
     /// The value of the `answer` attribute.
     fn name(self) -> &'static str {
         match self {
             AnswerLength::Off => "off",
             AnswerLength::Short => "short",
+            AnswerLength::Why => "why",
             AnswerLength::Full => "on",
         }
     }

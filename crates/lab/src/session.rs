@@ -25,6 +25,7 @@ mod link_live;
 mod link_script;
 pub mod matrix;
 pub mod naming;
+mod opening;
 pub mod outcomes;
 pub mod playback;
 pub mod present;

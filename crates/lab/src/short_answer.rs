@@ -1,5 +1,6 @@
 //! The short answer: one result and its reason. The lab and `answer=short` share it.
 
+use highwater_diagram::charts::Chip;
 use highwater_diagram::side::Side;
 use highwater_i18n::answer::{Part, PartText, Severity};
 use highwater_i18n::prevention::traffic_name;
@@ -11,6 +12,7 @@ use highwater_summary::prevention::Traffic;
 use highwater_summary::results::{Harm, Interruption, Results};
 
 use crate::cause::{self, Cause};
+use crate::figure::AnswerLength;
 use crate::session::{RunResult, Session};
 
 /// One tile of a session's runs, and why it says what it does.
@@ -20,7 +22,7 @@ pub struct ShortAnswer {
     pub results: Vec<(String, Severity)>,
     /// One line on the clients that are not the result. A figure and a comparison have none.
     pub clients: String,
-    /// The cause, or the reply to a flip.
+    /// The cause, and the reply to a flip.
     pub reason: Cause,
     /// The wait whose forecast follows the reason.
     pub open_wait: Option<OpenWait>,
@@ -40,23 +42,18 @@ impl ShortAnswer {
             (headline(text, session, run, &tile, part), tile.severity)
         };
 
-        let reason = match &flip {
-            Some(flip) => Cause::of_lines(reply(text, session, flip, part)),
-            None if session.errors().is_empty() => cause_of_runs(text, session, part),
-            None => Cause::default(),
-        };
         ShortAnswer {
             results: session.runs().map(result).collect(),
             clients: describe_clients(text, session, part),
-            reason,
-            open_wait: session.open_wait(text).filter(|_| flip.is_none()),
+            reason: explain(text, session, flip.as_ref(), part),
+            open_wait: session.open_wait(),
             is_counting: is_counting(session, flip.as_ref()),
             has_reply: flip.is_some(),
         }
     }
 
     /// A figure's answer. Each result is a whole tile on one line.
-    pub fn for_figure(text: &Text, session: &Session) -> ShortAnswer {
+    pub fn for_figure(text: &Text, session: &Session, length: AnswerLength) -> ShortAnswer {
         let flip = session.flip();
         let part = main_part(session, flip.as_ref());
         let result = |run| {
@@ -64,26 +61,40 @@ impl ShortAnswer {
             (tile.line(text), tile.severity)
         };
 
-        let has_reason = session.compared().is_none() && session.errors().is_empty();
-        let reason = match &flip {
-            _ if !has_reason => Vec::new(),
-            Some(flip) => reply(text, session, flip, part),
-            None => cause::statement(text, session.result(), session.present(), part)
-                .into_iter()
-                .collect(),
+        let has_list = length == AnswerLength::Why;
+        let reason = if session.compared().is_some() {
+            Cause::default()
+        } else if has_list || !session.errors().is_empty() {
+            explain(text, session, flip.as_ref(), part)
+        } else if flip.is_some() {
+            let Cause { lead, reply, .. } = explain(text, session, flip.as_ref(), part);
+            Cause::of_lines(lead.into_iter().chain(reply).collect())
+        } else {
+            let key = cause::statement(text, session.result(), session.present(), part);
+            Cause::of_lines(key.into_iter().collect())
         };
+        // A published `answer=short` has no room for another line.
+        let has_forecast = has_list || (session.is_live() && flip.is_none());
         ShortAnswer {
             results: session.runs().map(result).collect(),
             clients: String::new(),
-            reason: Cause::of_lines(reason),
-            // A published figure has no room for another line.
-            open_wait: session
-                .present()
-                .and_then(|_| session.open_wait(text))
-                .filter(|_| flip.is_none()),
+            reason,
+            open_wait: has_forecast.then(|| session.open_wait()).flatten(),
             is_counting: is_counting(session, flip.as_ref()),
             has_reply: flip.is_some(),
         }
+    }
+}
+
+impl Session {
+    /// The times of the answer's list, for Charts. `None` if the answer has no list.
+    pub fn chips(&self) -> Option<Vec<Chip>> {
+        if self.compared().is_some() || !self.errors().is_empty() {
+            return None;
+        }
+        let part = main_part(self, self.flip().as_ref());
+        let list = cause::list(self.result(), self.present(), part);
+        Some(Chip::of_list(&list))
     }
 }
 
@@ -171,18 +182,23 @@ fn describe_clients(text: &Text, session: &Session, result: Part) -> String {
     }
 }
 
-/// The reply to `flip`. If that does not mention a bad result, the result's own cause comes
-/// first, or the reply would pass for it.
-fn reply(text: &Text, session: &Session, flip: &Flip, result: Part) -> Vec<String> {
-    let run = session.compared().map_or(session.result(), |b| &b.result);
-    let is_bad = run.results(session.present()).severity(result) >= Severity::Warning;
-    let cause = if is_bad && flip.gain_and_price().all(|it| it.part() != result) {
-        cause::statement(text, run, session.present(), result)
-    } else {
-        None
-    };
-    let reply = session.describe_flip(text, flip);
-    cause.into_iter().chain(reply).collect()
+/// The cause of the tile of `part`, and the reply to any `flip`.
+fn explain(text: &Text, session: &Session, flip: Option<&Flip>, part: Part) -> Cause {
+    if !session.errors().is_empty() {
+        return Cause::default();
+    }
+
+    let mut cause = cause_of_runs(text, session, part);
+    if let Some(flip) = flip {
+        // A reply that does not mention a bad result would pass for its cause.
+        let run = session.compared().map_or(session.result(), |b| &b.result);
+        let is_bad = run.results(session.present()).severity(part) >= Severity::Warning;
+        if is_bad && flip.gain_and_price().all(|it| it.part() != part) {
+            cause.lead = cause::statement(text, run, session.present(), part);
+        }
+        cause.reply = session.describe_flip(text, flip);
+    }
+    cause
 }
 
 /// The cause of the session's runs. Runs with different causes get one statement each.

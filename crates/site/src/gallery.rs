@@ -37,7 +37,7 @@ pub fn write(site: &Site, lessons: &[Vec<Lesson>]) -> Result<Vec<String>> {
             }
         }
         for figure in figures {
-            let svg = thumbnail::svg(&figure.query, site::text(locale));
+            let svg = thumbnail::svg(&figure.picture_query, site::text(locale));
             site.write(&thumbnail::path(&figure.id, locale), svg)?;
         }
         page::write(site, locale, &translations)?;

@@ -169,6 +169,15 @@ impl Entry {
         self.event.is_some() || self.election.is_some()
     }
 
+    /// The largest loss that this entry decides.
+    pub fn largest_loss(&self) -> Option<&Loss> {
+        let losses = self.effects.iter().filter_map(|effect| match effect {
+            EntryEffect::Lost(loss) => Some(loss),
+            _ => None,
+        });
+        losses.max_by_key(|loss| loss.count())
+    }
+
     /// The timeout that ran out in this entry.
     pub fn timeout(&self) -> Option<Timeout> {
         match *self.event.as_ref()? {

@@ -6,10 +6,9 @@ use highwater_lab::short_answer::ShortAnswer;
 use leptos::html::Div;
 use leptos::prelude::*;
 
-use crate::browser::fit::{shrink_to_fit, unfold_all};
 use crate::components::hint::HintLine;
 use crate::components::remark::NoEffectRemark;
-use crate::components::verdict::cause::{fold_cause, use_forecast};
+use crate::components::verdict::cause::{fit_cause, use_forecast};
 use crate::components::verdict::full::FullVerdict;
 use crate::components::verdict::short::{ShortVerdict, use_short_answer};
 use crate::i18n::{use_run_text, use_text};
@@ -30,12 +29,10 @@ pub fn RunningAnswer(
     // The clients' line repeats Charts and is not shown, so its changes need no new fitting.
     let words = Memo::new(move |_| answer.with(|it| (it.results.clone(), it.reason.clone())));
     let node = NodeRef::<Div>::new();
-    let restore = move || {
+    fit_cause(node, move || {
         let _ = (words.get(), forecast.get(), hint.get());
-        unfold_all(node);
         !is_open.get()
-    };
-    shrink_to_fit(node, restore, |answer, _| fold_cause(answer));
+    });
 
     let label = move || match (is_open.get(), lab.is_live.get()) {
         (true, _) => say!(text, VerdictCollapse),

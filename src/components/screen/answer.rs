@@ -1,19 +1,19 @@
 //! The short answer with what stands around it, and the dialog of the full verdict.
 
+use highwater_diagram::view::TimelineView;
 use highwater_i18n::say;
 use highwater_i18n::warnings::WarningSeverity;
-use highwater_lab::session::Session;
 use highwater_lab::session::playback::Progress;
+use highwater_lab::session::{Session, views};
 use highwater_lab::short_answer::ShortAnswer;
 use leptos::html::Div;
 use leptos::prelude::*;
 
-use crate::browser::fit::{shrink_to_fit, unfold_all};
 use crate::browser::focus;
 use crate::components::dialog::Dialog;
 use crate::components::remark::NoEffectRemark;
 use crate::components::run_warnings::RunWarnings;
-use crate::components::verdict::cause::{fold_cause, use_forecast};
+use crate::components::verdict::cause::{fit_cause, use_forecast};
 use crate::components::verdict::full::FullVerdict;
 use crate::components::verdict::short::{ShortVerdict, use_short_answer};
 use crate::i18n::use_text;
@@ -30,7 +30,13 @@ pub fn Answer(#[prop(optional)] children: Option<Children>) -> impl IntoView {
     let text = use_text();
     let answer = use_short_answer(move |session| ShortAnswer::for_lab(text, session));
     let forecast = use_forecast(move || answer.read().open_wait);
-    let is_forecast = lab.select(|it| !it.is_live() && it.progress() != Progress::Finished);
+    // Charts shows the whole run beside the answer, wherever the playhead rests.
+    let is_forecast = lab.select(|it| match it.progress() {
+        _ if it.is_live() => false,
+        Progress::Playing => true,
+        Progress::Midway => views::timeline_view(it) != TimelineView::Charts,
+        Progress::Finished => false,
+    });
     let is_open = RwSignal::new(false);
     let close = Callback::new(move |()| {
         is_open.set(false);
@@ -39,13 +45,11 @@ pub fn Answer(#[prop(optional)] children: Option<Children>) -> impl IntoView {
 
     let node = NodeRef::<Div>::new();
     let reason = Memo::new(move |_| answer.read().reason.clone());
-    let restore = move || {
+    fit_cause(node, move || {
         reason.track();
         forecast.track();
-        unfold_all(node);
         true
-    };
-    shrink_to_fit(node, restore, |answer, _| fold_cause(answer));
+    });
 
     view! {
         <div class="lab-answer" node_ref=node>

@@ -7,7 +7,7 @@ pub mod slider;
 use std::sync::Arc;
 
 use gloo_timers::callback::Timeout;
-use highwater_diagram::charts::{Charts, Frame, Heights};
+use highwater_diagram::charts::{ChartDrawing, Charts, Frame, Heights, PlacedChip};
 use highwater_diagram::part::Parts;
 use highwater_diagram::side::Side;
 use highwater_i18n::say;
@@ -30,6 +30,10 @@ use crate::store::{frozen_while, shared_memo, use_lab};
 const STATIC_WIDTH: u32 = 480;
 /// Below this width, a switch may show one of two compared runs.
 const SWITCH_BELOW: u32 = 560;
+
+/// In the context of a page that shows the timed list, whose times Charts then repeats.
+#[derive(Clone, Copy)]
+pub struct HasChips;
 
 /// Draws the runs of the [`Lab`](crate::store::Lab) in context.
 ///
@@ -108,9 +112,30 @@ pub fn ChartsView(
             </Show>
             <div class="chart-box" data-cut=is_cut node_ref=node>
                 <ChartSlider input is_measured />
+                <ChipButtons drawing=input.drawing />
             </div>
         </div>
     }
+}
+
+/// Lays a button over each chip of the drawing.
+#[component]
+fn ChipButtons(drawing: Memo<ChartDrawing>) -> impl IntoView {
+    let lab = use_lab();
+    let text = use_text();
+    let chips = Memo::new(move |_| drawing.read().chips.clone());
+    let button = move |PlacedChip { chip, x }| {
+        view! {
+            <button
+                type="button"
+                class="chart-chip"
+                style=format!("left:{}px;width:{}px", x.start, x.len())
+                aria-label=say!(text, EntryGoTo, time = chip.label)
+                on:click=move |_| lab.seek_time(chip.at)
+            />
+        }
+    };
+    move || chips.get().into_iter().map(button).collect_view()
 }
 
 /// Derives the charts, and the timelines that they draw. During live play both end at the present,
@@ -129,7 +154,13 @@ fn use_charts(panels: Signal<Parts>, folds_gap: bool) -> (RunTimelines, Memo<Arc
 
     let options = lab.select(move |session| views::timeline_options(session, panels.get()));
     let axis_end = lab.select(Session::time_axis_end);
+    let has_chips = use_context::<HasChips>().is_some();
+    let chips = Memo::new(move |_| {
+        lab.present.track();
+        has_chips.then(|| lab.with_content(Session::chips))?
+    });
     let charts = shared_memo(move || {
+        let chips = chips.get();
         let timelines = timelines.get();
         let options = options.get();
         let text = &text.get();
@@ -139,9 +170,10 @@ fn use_charts(panels: Signal<Parts>, folds_gap: bool) -> (RunTimelines, Memo<Arc
             if is_live {
                 let mut charts = views::live_charts(text, session, &timelines, &options);
                 lab.axes.write_value().apply(session, &mut charts);
-                return charts;
+                return charts.with_chips(chips);
             }
             let charts = views::charts_from_timelines(text, session, &timelines, &options);
+            let charts = charts.with_chips(chips);
             if folds_gap {
                 views::with_fold(text, session, charts)
             } else {

@@ -4,6 +4,7 @@ use highwater_diagram::side::Side;
 use highwater_diagram::with_non_breaking_durations;
 use highwater_i18n::warnings::WarningSeverity;
 use highwater_lab::cause::Cause;
+use highwater_lab::session::Session;
 use leptos::prelude::*;
 
 use super::cause::{CauseView, use_forecast};
@@ -12,7 +13,7 @@ use crate::components::live::AnswerLater;
 use crate::components::prevention::PreventedByLine;
 use crate::components::run_key::RunName;
 use crate::components::run_warnings::RunWarnings;
-use crate::i18n::{use_run_text, use_text};
+use crate::i18n::use_run_text;
 use crate::store::use_lab;
 
 /// During live play, it has the tiles and the entries up to the present.
@@ -45,7 +46,6 @@ pub fn Findings() -> impl IntoView {
 fn FindingsOfRun(side: Side) -> impl IntoView {
     let lab = use_lab();
     let text = use_run_text();
-    let page_text = use_text();
 
     let title = move || {
         let title = (!lab.is_live.get()).then(|| lab.result(side).headline(&text.get()).title);
@@ -55,7 +55,7 @@ fn FindingsOfRun(side: Side) -> impl IntoView {
         Memo::new(move |_| Cause::in_full(&text.get(), &lab.result(side), lab.present.get()));
     let forecast = use_forecast(move || {
         lab.present.track();
-        lab.with_content(|session| session.open_wait(page_text))
+        lab.with_content(Session::open_wait)
     });
 
     view! {

@@ -4,6 +4,7 @@
 //! most important words first, because a text takes only room that no earlier one has.
 
 mod bars;
+mod chips;
 mod client;
 mod heading;
 mod lag;
@@ -100,6 +101,7 @@ impl Charts {
         if let Some(first) = areas.first() {
             writer.draw_incidents(self.tracks(first.side));
         }
+        writer.draw_chips();
         for area in &areas {
             writer.draw_track(area);
         }
@@ -120,8 +122,8 @@ impl<'a> ChartWriter<'a> {
         }
     }
 
-    /// Puts a faint line behind the shapes for each fault, election and removal from the ISR. It
-    /// crosses only the tracks of its own run.
+    /// Puts a faint line behind the shapes for each chip, fault, election and removal from the ISR.
+    /// It crosses only the tracks of its own run.
     fn finish(mut self) -> ChartDrawing {
         let mut lines = String::new();
         let areas = self.drawing.areas.iter();
@@ -142,6 +144,7 @@ impl<'a> ChartWriter<'a> {
 
     fn turning_points(&self, run: &Tracks) -> Vec<i32> {
         let all = run.brokers.iter().flat_map(|it| it.turning_points());
+        let all = all.chain(self.drawing.chips.iter().map(|it| it.chip.at));
         let mut places: Vec<i32> = all.filter_map(|at| self.shown_x(at)).collect();
         places.sort();
         places.dedup_by(|next, kept| *next - *kept < CORNER);

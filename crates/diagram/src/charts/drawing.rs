@@ -4,6 +4,7 @@
 use std::fmt::Write;
 use std::ops::Range;
 
+use super::Chip;
 use crate::picture::Font;
 use crate::side::Side;
 use crate::view::Panel;
@@ -30,6 +31,8 @@ pub struct ChartDrawing {
     pub axis: Range<i32>,
     /// From top to bottom.
     pub areas: Vec<TrackArea>,
+    /// The chips that had room, from left to right.
+    pub chips: Vec<PlacedChip>,
     /// Whether the frame was too low for the plot of the lags.
     pub lacks_plot: bool,
     /// The markup without its texts. The page keeps those in layers of their own, because they are
@@ -50,6 +53,12 @@ pub struct TrackArea {
     pub track: Track,
     pub side: Side,
     pub y: Range<i32>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct PlacedChip {
+    pub chip: Chip,
+    pub x: Range<i32>,
 }
 
 /// A text's element, and the area that it takes.

@@ -122,7 +122,7 @@ pub fn card_class(snapshot: &ClusterSnapshot, node: Node, parts: Parts) -> &'sta
         snapshot
             .records
             .iter()
-            .any(|it| it.context.blamed.contains(id))
+            .any(|it| it.context.wait_for(id).is_some())
     };
     match snapshot.replica(node) {
         None if node == Node::Controller && is_controller_down => "cl-card cl-down",

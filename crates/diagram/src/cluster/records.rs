@@ -5,6 +5,7 @@
 //! [`words`] counts them. Records are numbered from 1, as in their names.
 
 mod clients;
+mod columns;
 mod log;
 mod loss;
 mod shapes;
@@ -15,12 +16,12 @@ use std::ops::Range;
 
 use highwater_core::kafka::cluster::Cluster;
 use highwater_core::kafka::event::Event;
-use highwater_core::kafka::ids::{BrokerSet, Offset};
+use highwater_core::kafka::ids::{BrokerId, Offset};
 use highwater_core::kafka::message::Node;
 use highwater_core::kafka::record::Batch;
 use highwater_core::sim::{Impact, Instant, Run, Verdict};
 use highwater_summary::losses::Losses;
-use highwater_summary::{NOTICEABLE, WaitReason};
+use highwater_summary::{NOTICEABLE, Service, WaitReason};
 
 pub use loss::LossPart;
 pub use shapes::{SAMPLE_SIZE, draw_sample};
@@ -152,10 +153,20 @@ impl RecordRow {
 pub struct RowContext {
     /// The number of records that the width of a row represents.
     pub columns: u64,
-    /// The brokers that the present cause blames.
-    pub blamed: BrokerSet,
     /// The present cause of waiting writes.
     pub write_wait: Option<WaitReason>,
+    pub read_wait: Option<WaitReason>,
+}
+
+impl RowContext {
+    /// The client that waits for `broker`, and why. Writes come first.
+    pub fn wait_for(&self, broker: BrokerId) -> Option<(Service, &WaitReason)> {
+        let waits = Service::BOTH
+            .into_iter()
+            .zip([&self.write_wait, &self.read_wait]);
+        let mut waits = waits.filter_map(|(service, reason)| Some((service, reason.as_ref()?)));
+        waits.find(|(_, reason)| reason.blamed_brokers().contains(broker))
+    }
 }
 
 /// The inputs of [`RecordRows`], besides the run.

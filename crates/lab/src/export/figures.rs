@@ -15,7 +15,7 @@ use highwater_summary::prevention::Prevention;
 
 use super::messages;
 use super::options::ExportOptions;
-use crate::cause;
+use crate::cause::{self, Cause};
 use crate::figure::{AnswerLength, FigureSpec, SceneTitles};
 use crate::link::Tab;
 use crate::session::playback::Progress;
@@ -42,7 +42,7 @@ pub fn draw(
         Some(question) => Figure::paragraph(TextStyle::TITLE, &question.wording(text), width),
         None => match figure.answer {
             AnswerLength::Full => sections.outcomes(),
-            AnswerLength::Short => sections.short_answer(),
+            AnswerLength::Short | AnswerLength::Why => sections.short_answer(figure.answer),
             AnswerLength::Off => Figure::default(),
         },
     }];
@@ -104,7 +104,7 @@ impl<'a> Sections<'a> {
         Figure::column(6, [self.arrange_runs(summaries.collect()), reply])
     }
 
-    fn short_answer(&self) -> Figure {
+    fn short_answer(&self, length: AnswerLength) -> Figure {
         let Sections {
             session,
             text,
@@ -113,8 +113,9 @@ impl<'a> Sections<'a> {
         } = *self;
         let ShortAnswer {
             results, reason, ..
-        } = ShortAnswer::for_figure(text, session);
+        } = ShortAnswer::for_figure(text, session, length);
         let cause = text.sentences(reason.lines);
+        let reply = text.sentences(reason.reply);
 
         let mut blocks = Vec::new();
         for (side, (words, severity)) in Side::enumerate(results) {
@@ -124,6 +125,8 @@ impl<'a> Sections<'a> {
             };
             blocks.push(picture::draw_result_line(&words, severity, width));
         }
+        blocks.push(Figure::paragraph(TextStyle::LEAD_SENTENCE, &reply, width));
+        blocks.push(picture::draw_entries(&reason.entries, width));
         blocks.push(Figure::paragraph(TextStyle::LEAD_SENTENCE, &cause, width));
         blocks.push(draw_warnings(text, session.result(), &cause, width));
         Figure::column(2, blocks)
@@ -201,7 +204,7 @@ impl<'a> Sections<'a> {
         };
 
         match views::timeline_view(session) {
-            TimelineView::Charts => self.charts(panels),
+            TimelineView::Charts => self.charts(panels, figure.answer == AnswerLength::Why),
             TimelineView::Story => {
                 self.descriptions.push(say!(text, StoryInWords));
                 let timelines = views::timelines(session);
@@ -210,8 +213,7 @@ impl<'a> Sections<'a> {
                 let story = SceneTitles::new(text, session, figure).apply(story);
                 // The rows of a comparison carry only the runs' letters, which a short answer
                 // explains.
-                let is_explained =
-                    figure.answer == AnswerLength::Short && session.question().is_none();
+                let is_explained = figure.answer.is_one_result() && session.question().is_none();
                 let key = if is_explained {
                     String::new()
                 } else {
@@ -231,8 +233,9 @@ impl<'a> Sections<'a> {
         }
     }
 
-    fn charts(&mut self, panels: Parts) -> Figure {
-        let charts = views::charts(self.text, self.session, panels);
+    fn charts(&mut self, panels: Parts, has_chips: bool) -> Figure {
+        let chips = has_chips.then(|| self.session.chips()).flatten();
+        let charts = views::charts(self.text, self.session, panels).with_chips(chips);
         self.descriptions.push(charts.describe(None, self.text));
 
         let drawing = charts.svg(Frame::of_width(self.width));
@@ -254,6 +257,22 @@ impl<'a> Sections<'a> {
     }
 }
 
+fn key_statement(text: &Text, result: &RunResult) -> String {
+    cause::statement(text, result, None, result.answer().main_part()).unwrap_or_default()
+}
+
+/// The entries as one paragraph, or the key entry if they would take more than two lines.
+fn describe_cause(text: &Text, result: &RunResult, width: u32) -> String {
+    let cause = Cause::of_result(text, result, None, result.answer().main_part());
+    let paragraph = cause.run_on(text);
+    let height = |words| Figure::paragraph(TextStyle::LEAD_SENTENCE, words, width).height;
+    if cause.key.is_some() && height(&paragraph) <= 2 * height("0") {
+        paragraph
+    } else {
+        key_statement(text, result)
+    }
+}
+
 /// Draws a run's result tiles, their cause, the settings that would prevent it, and any warnings.
 fn draw_outcome_summary(
     text: &Text,
@@ -263,9 +282,11 @@ fn draw_outcome_summary(
     width: u32,
 ) -> Figure {
     let parts = Part::ALL.map(|part| answer::format_part(text, result.answer(), part));
-    let cause =
-        has_cause.then(|| cause::statement(text, result, None, result.answer().main_part()));
-    let told = cause.flatten().unwrap_or_default();
+    let told = match (has_cause, session.compared()) {
+        (false, _) => String::new(),
+        (true, None) => describe_cause(text, result, width),
+        (true, Some(_)) => key_statement(text, result),
+    };
     let mut cause = told.clone();
 
     // A picture of a moment before the run's end labels the outcome "End result": in front of the

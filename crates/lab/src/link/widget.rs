@@ -220,6 +220,12 @@ pub fn read(address: &str) -> WidgetOptions {
         options.figure.question = None;
         options.figure.buttons = Buttons::default();
     }
+    let figure = &mut options.figure;
+    if figure.answer == AnswerLength::Why
+        && (!figure.rows.is_empty() || figure.has_buttons() || figure.question.is_some())
+    {
+        figure.answer = AnswerLength::Short;
+    }
     if options.figure.has_buttons() {
         let parts = &mut options.figure.parts;
         if seen.contains(&"show") && parts.has_any(&[PartView::Timelines]) {
@@ -415,8 +421,9 @@ fn set_attribute(options: &mut WidgetOptions, name: &str, word: &str) -> Result<
         "answer" => match word {
             "" | "on" | "true" => {}
             "short" => options.figure.answer = AnswerLength::Short,
+            "why" => options.figure.answer = AnswerLength::Why,
             "off" | "false" => options.figure.answer = AnswerLength::Off,
-            _ => return Err(Expected::OneOf(&["on", "short", "off"])),
+            _ => return Err(Expected::OneOf(&["on", "short", "why", "off"])),
         },
         "autoplay" => match word {
             "" | "on" | "true" | "autoplay" => options.autoplay = true,

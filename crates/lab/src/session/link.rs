@@ -36,14 +36,24 @@ pub struct Opened {
 }
 
 impl Session {
-    /// Opens a link with an empty undo history.
+    /// Opens a link with an empty undo history, at the moment at which a figure would open.
     pub fn from_link(link: &str) -> Session {
+        Session::of_link(link, false)
+    }
+
+    /// Opens a link as the lab does.
+    pub fn for_lab(link: &str) -> Session {
+        Session::of_link(link, true)
+    }
+
+    fn of_link(link: &str, opens_at_key_entry: bool) -> Session {
         let mut session = match link::read(link).view.content {
             // The default scenario stays open if the recording cannot be loaded.
             Content::Recording(_) => Session::default(),
             // The link replaces the script, so start with one that is quick to run.
             _ => Session::with_script(library::DEFAULT_ID, ""),
         };
+        session.opens_at_key_entry = opens_at_key_entry;
         session.open_link(link);
         session.history = Default::default();
         session.script_id = 0;
@@ -70,7 +80,10 @@ impl Session {
     /// The parameters of [`Session::link`].
     pub fn link_view(&self, language: Option<&str>) -> View {
         let mut view = self.encode_script_for_link();
-        if self.playhead != self.default_playhead() {
+        // The lab opens a figure's link too, and must show the same moment.
+        if self.playhead != self.default_playhead()
+            || (!self.opens_at_key_entry && self.has_two_openings())
+        {
             view.playhead = Some(self.link_playhead());
         }
         if self.selected != self.default_selection() {
@@ -118,6 +131,7 @@ impl Session {
     /// replaces it. A built-in scenario keeps its id.
     pub fn for_figure(&self, heading: &str) -> Session {
         let mut session = self.for_publishing();
+        session.opens_at_key_entry = false;
         if !heading.trim().is_empty()
             && matches!(session.encode_script_for_link().content, Content::Script(_))
         {
@@ -139,6 +153,7 @@ impl Session {
     pub fn with_link_view(&self, link: &str) -> Session {
         let mut session = self.clone();
         session.opened = None;
+        session.opens_at_key_entry = false;
         session.apply_link_view(&mut link::read(link));
         session
     }

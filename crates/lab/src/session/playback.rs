@@ -250,7 +250,9 @@ impl Session {
 
     /// Chooses the scene or the event that the caption below the playback controls describes.
     pub fn caption(&self) -> Caption {
-        if self.is_live() && (self.player.playing || self.moves_by_scene()) {
+        // Under traffic a scene lasts until the next one, so its ending is not yet on the stage.
+        let is_midway = self.is_live() || (self.plays_live() && !self.is_finished());
+        if is_midway && (self.player.playing || self.moves_by_scene()) {
             return Caption::Present(self.horizon().unwrap_or(self.playhead));
         }
 

@@ -9,7 +9,6 @@ use highwater_core::kafka::settings::Acks;
 use highwater_core::sim::Instant;
 use highwater_i18n::answer::{Part, PartText};
 use highwater_i18n::{Arg, Text, say};
-use highwater_summary::entry::EntryList;
 use highwater_summary::results::{Harm, Results};
 use highwater_summary::{History, Service, ServiceState};
 
@@ -73,15 +72,6 @@ impl<'a> Present<'a> {
         let results = self.result.results(Some(self.instant));
         let (name, status) = self.named_status(&results, part);
         say!(self.text, AnswerLine, name, value = status.state)
-    }
-
-    /// Every entry so far.
-    pub fn entries(self) -> EntryList {
-        let summary = &self.result.summary;
-        summary
-            .answer
-            .entries
-            .until(&summary.losses, self.instant.at, self.next_event)
     }
 
     /// Whether nothing has gone wrong yet. A view with buttons then suggests a fault to try.

@@ -1,6 +1,6 @@
 //! Decides whether the cluster view draws record rows, and ties them to the rest of the screen.
 
-use highwater_core::kafka::ids::{BrokerSet, Millis};
+use highwater_core::kafka::ids::Millis;
 use highwater_core::kafka::settings::Acks;
 use highwater_core::scenario::Action;
 use highwater_core::sim::Instant;
@@ -11,8 +11,8 @@ use highwater_summary::{LONG_WAIT, Service, ServiceState, WaitReason};
 
 use super::{RunResult, Session};
 
-/// The number of records that the stage's rows have room for at first.
-const STAGE_COLUMNS: u64 = 30;
+/// The number of columns of the stage's rows: at first, and once more records have been sent.
+const STAGE_COLUMNS: [u64; 2] = [30, 48];
 
 impl Session {
     /// Whether the cluster view has a column for each record, instead of a cell for each offset.
@@ -37,20 +37,13 @@ impl Session {
     }
 
     /// Like [`Session::row_context`], for the stage, whose labels need it in both notations.
-    pub fn stage_context(&self, result: &RunResult, parts: Parts) -> RowContext {
+    pub fn stage_context(&self, result: &RunResult) -> RowContext {
         let now = self.playhead().at;
-        let mut context = self
-            .row_context(result, parts)
-            .unwrap_or_else(|| result.row_context(now, 0));
-
-        let is_full = |run: &RunResult| {
-            let first_beyond = run.verdict.records.get(STAGE_COLUMNS as usize);
-            first_beyond.is_some_and(|it| !self.is_live() || it.sent.at <= now)
-        };
-        if !self.runs().any(is_full) {
-            context.columns = STAGE_COLUMNS;
-        }
-        context
+        let is_full = self.runs().any(|run| {
+            let first_beyond = run.verdict.records.get(STAGE_COLUMNS[0] as usize);
+            first_beyond.is_some_and(|it| it.sent.at <= now)
+        });
+        result.row_context(now, STAGE_COLUMNS[usize::from(is_full)])
     }
 }
 
@@ -95,11 +88,10 @@ impl RunResult {
             is_waiting.then(|| self.present_reason(service, now))?
         });
 
-        let blamed = writes.iter().chain(&reads).map(|it| it.blamed_brokers());
         RowContext {
             columns,
-            blamed: blamed.fold(BrokerSet::new(), |all, more| all.union(&more)),
             write_wait: writes.cloned(),
+            read_wait: reads.cloned(),
         }
     }
 

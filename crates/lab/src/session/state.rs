@@ -3,7 +3,6 @@
 use highwater_core::kafka::map::Set;
 use std::sync::Arc;
 
-use highwater_core::kafka::event::EventKind;
 use highwater_core::kafka::ids::{EventId, Millis};
 use highwater_core::scenario::error::{ScriptError, SettingError};
 use highwater_core::scenario::{Scenario, Script};
@@ -122,6 +121,8 @@ pub struct Session {
     pub(super) player: Player,
     /// False in a lesson step or a challenge, where traffic does not change how a script plays.
     pub(super) allows_live_play: bool,
+    /// Whether Charts opens at the key entry, as in the lab. Published figures keep their moment.
+    pub(super) opens_at_key_entry: bool,
     /// See [`Session::set_extends_traffic`].
     pub(super) extends_traffic: bool,
     pub(super) playhead: Instant,
@@ -193,6 +194,7 @@ impl Session {
             error: None,
             player: Player::default(),
             allows_live_play: true,
+            opens_at_key_entry: false,
             extends_traffic: false,
             playhead: Instant::default(),
             selected: None,
@@ -353,30 +355,5 @@ impl Session {
         let verdict = &self.result.verdict;
         let lost = verdict.acknowledged_lost().chain(verdict.lost()).next()?;
         Some(lost.record)
-    }
-
-    /// The initial playhead position.
-    ///
-    /// In Story the playhead is at the end. Other views use the first of these that exists: the
-    /// first difference between runs A and B, the first cause of the verdict, the script's only
-    /// `check` step, the last significant event, or the end.
-    pub(super) fn default_playhead(&self) -> Instant {
-        if self.shows_story() {
-            return self.end();
-        }
-
-        let verdict = &self.result.verdict;
-        // Skip network link changes, such as pausing fetches, because they have no visible effect
-        // until later.
-        let causes = verdict.chain.iter().filter_map(|id| self.result.event(*id));
-        let mut causes = causes.filter(|e| !matches!(e.kind, EventKind::LinkChanged { .. }));
-        let cause = causes.next().map(|event| self.result.run.after(event.id));
-        let last = self.result.moments.iter().next_back().map(|(at, _)| at);
-
-        self.first_difference_instant()
-            .or(cause)
-            .or_else(|| self.result.marked_instant())
-            .or(last)
-            .unwrap_or_else(|| self.result.end())
     }
 }

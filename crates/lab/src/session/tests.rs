@@ -21,6 +21,7 @@ mod live_properties;
 mod matrix;
 mod named_settings;
 mod one_account;
+mod one_incident;
 mod playback;
 mod present_cause;
 mod recipe;

@@ -83,10 +83,10 @@ impl Embed {
             return vec![description.trim_start_matches([':', '：', ' ']).to_owned()];
         }
 
-        let mut answers: Vec<Vec<String>> = if options.figure.answer == AnswerLength::Short {
+        let mut answers: Vec<Vec<String>> = if options.figure.answer.is_one_result() {
             let ShortAnswer {
                 results, reason, ..
-            } = ShortAnswer::for_figure(text, &run);
+            } = ShortAnswer::for_figure(text, &run, AnswerLength::Short);
             results
                 .into_iter()
                 .map(|(words, _)| [words].into_iter().chain(reason.lines.clone()).collect())

@@ -185,7 +185,8 @@ impl EmbedForm {
         };
 
         figure.answer = match kind {
-            FigureKind::Story | FigureKind::Charts => AnswerLength::Short,
+            FigureKind::Story => AnswerLength::Short,
+            FigureKind::Charts => AnswerLength::Why,
             FigureKind::Table => AnswerLength::Full,
             _ => AnswerLength::Off,
         };
@@ -201,7 +202,10 @@ impl EmbedForm {
             });
         }
 
-        self.playhead = if figure.parts.has(FigurePart::Cluster) || session.is_playhead_placed() {
+        let has_moment = figure.parts.has(FigurePart::Cluster)
+            || session.is_playhead_placed()
+            || (kind == FigureKind::Charts && session.has_two_openings());
+        self.playhead = if has_moment {
             Some(kind::playhead_at(session, kind::initial_instant(session)))
         } else {
             None
@@ -239,6 +243,8 @@ impl EmbedForm {
             AnswerLength::Off
         } else if self.figure.has_buttons() {
             AnswerLength::Full
+        } else if self.kind == FigureKind::Charts {
+            AnswerLength::Why
         } else {
             AnswerLength::Short
         };
@@ -386,13 +392,9 @@ impl EmbedForm {
     /// Copies the figure's playhead and choice of diagram into `view`, which becomes the figure's
     /// link. Removes state that the figure does not use, such as run B for a table.
     pub(super) fn apply_to_view(&self, view: &mut link::View) {
-        // Charts would otherwise open at the first cause.
-        let ends_charts =
-            self.timeline_view == TimelineView::Charts && self.playhead == Some(Playhead::End);
         let has_moment = self.figure.parts.has(FigurePart::Cluster)
-            || self.timeline_view == TimelineView::Steps
-            || self.figure.question.is_some()
-            || ends_charts;
+            || self.timeline_view != TimelineView::Story
+            || self.figure.question.is_some();
         view.playhead = if has_moment && !self.figure.has_buttons() {
             self.playhead
         } else {

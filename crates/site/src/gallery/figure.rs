@@ -61,6 +61,7 @@ struct FigureEntry {
     subject: Subject,
     script: Option<String>,
     query: String,
+    picture: Option<String>,
     #[serde(default)]
     rows: Vec<RowOrColumnSpec>,
     #[serde(default)]
@@ -152,6 +153,8 @@ pub struct GalleryFigure {
     pub subject: Subject,
     /// The query string with which `embed.html` shows this figure, or a walkthrough's picture.
     pub query: String,
+    /// The query string of the figure's tile and fallback image.
+    pub picture_query: String,
     pub session: Session,
     pub form: EmbedForm,
 }
@@ -183,6 +186,13 @@ impl GalleryFigure {
         let query = entry.widget_query(words)?;
         check_widget_query(&query)?;
 
+        let mut picture_query = query.clone();
+        if let Some(picture) = &entry.picture {
+            picture_query = format!("?{picture}");
+            query::append(&mut picture_query, "heading", &words.heading);
+            check_widget_query(&picture_query)?;
+        }
+
         let (session, form) = EmbedForm::of_widget(&query, text.locale());
         check_settings_in_caption(text, &session, &form.figure)?;
         check_toggles(&session, &form.figure)?;
@@ -190,6 +200,7 @@ impl GalleryFigure {
             id: entry.id.clone(),
             subject: entry.subject,
             query,
+            picture_query,
             session,
             form,
         })
@@ -213,13 +224,14 @@ impl GalleryFigure {
     /// Draws the snippet's fallback image as SVG, at a phone's width if `narrow` and otherwise at a
     /// blog column's.
     pub fn fallback_svg(&self, text: &Text, root: &str, narrow: bool) -> String {
+        let (session, form) = EmbedForm::of_widget(&self.picture_query, text.locale());
         let form = EmbedForm {
             svg: true,
             narrow,
-            ..self.form.clone()
+            ..form
         };
-        let embed = Embed::new(&self.session, text, root, form);
-        embed.picture(&self.session, text).svg
+        let embed = Embed::new(&session, text, root, form);
+        embed.picture(&session, text).svg
     }
 }
 

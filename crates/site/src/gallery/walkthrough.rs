@@ -52,6 +52,7 @@ impl WalkthroughEntry {
         Ok(GalleryFigure {
             id: self.id.clone(),
             subject: Subject::Walkthroughs,
+            picture_query: query.clone(),
             query,
             session,
             form,

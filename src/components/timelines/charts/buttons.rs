@@ -8,6 +8,7 @@ use highwater_diagram::cluster::ClusterSnapshot;
 use highwater_diagram::side::Side;
 use highwater_i18n::say;
 use highwater_lab::controls::{Button, Buttons};
+use highwater_lab::session::Session;
 use leptos::prelude::*;
 
 use crate::browser::click;
@@ -63,12 +64,15 @@ fn Slot(
     let lab = use_lab();
     let text = use_text();
     let control = Memo::new(move |_| buttons.control(button, text, &snapshot.read(), broker));
-    let is_off = move || control.read().is_none();
+    // A step after the traffic would show nothing.
+    let is_sending = lab.select(Session::is_sending);
+    let is_off = move || control.read().is_none() || !is_sending.get();
     let [fault, repair] = button.labels(text);
 
     // A second Crash would be a Restart.
     let act = move |event| {
         if let Some(control) = control.get()
+            && !is_off()
             && !click::is_second(&event)
         {
             lab.dispatch(control.command);

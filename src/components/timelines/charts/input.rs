@@ -6,7 +6,7 @@ use highwater_core::kafka::ids::Millis;
 use highwater_diagram::charts::{self, ChartDrawing, Charts, Frame, Track, TrackArea};
 use highwater_diagram::side::Side;
 use highwater_i18n::Text;
-use highwater_lab::session::{Command, Session};
+use highwater_lab::session::Session;
 use leptos::ev::{KeyboardEvent, MouseEvent, PointerEvent};
 use leptos::html::Div;
 use leptos::prelude::*;
@@ -77,13 +77,13 @@ impl ChartInput {
         if let Some(Pointer { at, .. }) = pointer
             && event.buttons() == PRIMARY_BUTTON
         {
-            self.seek(at);
+            self.lab.seek_time(at);
         }
     }
 
     pub fn handle_click(self, event: &MouseEvent) {
         if let Some(Pointer { at, .. }) = self.under_pointer(event) {
-            self.seek(at);
+            self.lab.seek_time(at);
         }
     }
 
@@ -122,7 +122,7 @@ impl ChartInput {
         event.prevent_default();
         self.pointer.set(None);
         self.highlight_send_at(Some(at));
-        self.seek(at);
+        self.lab.seek_time(at);
     }
 
     pub fn point_at(self, pointer: Option<Pointer>) {
@@ -206,10 +206,5 @@ impl ChartInput {
         let TrackArea { track, side, .. } = *drawing.area_near(y as i32)?;
         let at = self.charts.read_untracked().time(drawing.fraction(x));
         Some(Pointer { at, side, track })
-    }
-
-    fn seek(self, at: Millis) {
-        let instant = self.lab.peek(|session| session.instant_after_events_at(at));
-        self.lab.dispatch(Command::Seek(instant));
     }
 }

@@ -172,6 +172,7 @@ impl<'a> Layout<'a> {
             NATURAL
         };
         Sizes {
+            chips: i32::from(self.charts.chips.is_some()) * sizes.chips,
             row: i32::from(self.allows_bars()) * sizes.row,
             terms: i32::from(self.needs_terms()) * sizes.terms,
             ..sizes
@@ -191,7 +192,9 @@ impl<'a> Layout<'a> {
         } else {
             Sizes { plot: 0, ..LEAST }
         };
-        least.grown(&spare, self.needs_terms())
+        let has_chips = self.charts.chips.is_some() && spare(least) >= NATURAL.chips;
+        let chips = i32::from(has_chips) * NATURAL.chips;
+        Sizes { chips, ..least }.grown(&spare, self.needs_terms())
     }
 
     /// Frames of live play share their layout, so they always keep the line for the terms.
@@ -213,7 +216,7 @@ impl<'a> Layout<'a> {
         let timelines = charts.panels.iter().map(|panel| Track::Timeline(*panel));
 
         let mut areas = Vec::new();
-        let mut top = self.incidents_height();
+        let mut top = self.incidents_height() + sizes.chips;
         for track in brokers.into_iter().chain(timelines) {
             for &side in &self.sides {
                 if !areas.is_empty() {

@@ -5,6 +5,8 @@ use super::text::LINE_HEIGHT;
 /// The heights of the parts.
 #[derive(Clone, Copy)]
 pub(super) struct Sizes {
+    /// The strip of chips, or zero.
+    pub chips: i32,
     pub ribbon: i32,
     /// A row of bars, or zero if the tracks have none.
     pub row: i32,
@@ -19,6 +21,7 @@ pub(super) struct Sizes {
 }
 
 pub(super) const LEAST: Sizes = Sizes {
+    chips: 0,
     ribbon: 15,
     row: 0,
     // Room for one fact below the title.
@@ -29,6 +32,7 @@ pub(super) const LEAST: Sizes = Sizes {
 };
 pub(super) const LEAST_ROW: i32 = 17;
 pub(super) const NATURAL: Sizes = Sizes {
+    chips: 18,
     ribbon: 18,
     row: 21,
     client: 40,

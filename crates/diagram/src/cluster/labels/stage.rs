@@ -2,6 +2,7 @@
 
 use highwater_core::kafka::message::Node;
 use highwater_i18n::{Text, say};
+use highwater_summary::Service;
 
 use super::log::displayed_record_state;
 use super::{Label, Tone, legend_entries, role_labels, status_labels};
@@ -118,8 +119,8 @@ fn candidates(text: &Text, snapshot: &ClusterSnapshot, node: Node, parts: Parts)
         };
         add(Topic::Loss, words, None);
     }
-    if is_awaited(facts, node) {
-        add(Topic::Wait, say!(text, RowAwaited), None);
+    if let Some(words) = describe_wait_for(text, facts, node) {
+        add(Topic::Wait, words, None);
     }
     for Count { mark, text } in words::counts(text, snapshot, node, parts) {
         // Cells and the clients' badges name their records, but not the reason for a wait.
@@ -134,11 +135,17 @@ fn candidates(text: &Text, snapshot: &ClusterSnapshot, node: Node, parts: Parts)
     notes
 }
 
-/// Whether the present cause blames `node`, and a record is in fact waiting.
-fn is_awaited(facts: &RecordRows, node: Node) -> bool {
+/// Says what `node` holds up, if the present cause blames it and a record is in fact waiting.
+fn describe_wait_for(text: &Text, facts: &RecordRows, node: Node) -> Option<String> {
     let has = |client, mark| facts.row(client).is_some_and(|row| row.count(mark) > 0);
-    matches!(node, Node::Broker(id) if facts.context.blamed.contains(id))
-        && (has(Node::Producer, RowMark::Waiting) || has(Node::Consumer, RowMark::Unreadable))
+    let is_felt = has(Node::Producer, RowMark::Waiting) || has(Node::Consumer, RowMark::Unreadable);
+    let Node::Broker(id) = node else { return None };
+
+    Some(match facts.context.wait_for(id).filter(|_| is_felt)? {
+        (_, reason) if reason.unmet_min_isr().is_some() => say!(text, RowNeededForMinIsr),
+        (Service::Writes, _) => say!(text, RowBlocksWrites),
+        (Service::Reads, _) => say!(text, RowBlocksReads),
+    })
 }
 
 /// Explains the marks that are drawn, and that no label explains.

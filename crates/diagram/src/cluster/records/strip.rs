@@ -6,6 +6,7 @@ use std::ops::Range;
 use highwater_core::kafka::message::Node;
 use highwater_i18n::{Text, say};
 
+use super::columns::Columns;
 use super::shapes::{Shapes, Slot};
 use super::words::{self, Count};
 use super::{Join, RecordRow, RecordRows, RowMark};
@@ -69,6 +70,7 @@ pub struct RowStrip<'a> {
     parts: Parts,
     sizes: &'static Sizes,
     width: f64,
+    columns: Columns,
     column_width: f64,
 }
 
@@ -82,7 +84,12 @@ impl<'a> RowStrip<'a> {
         width: u32,
     ) -> Option<RowStrip<'a>> {
         let rows = snapshot.records.as_ref()?;
-        let columns = rows.context.columns.max(rows.sent).max(1);
+        let columns = if snapshot.is_stage {
+            Columns::folded(rows)
+        } else {
+            Columns::default()
+        };
+        let count = (rows.context.columns.max(1) as f64).max(columns.before(rows.sent + 1));
         let width = f64::from(width);
         let room = (width - 2.0 * MARGIN).max(1.0);
         let sizes = if snapshot.is_stage { &STAGE } else { &CARD };
@@ -96,7 +103,8 @@ impl<'a> RowStrip<'a> {
             parts,
             sizes,
             width,
-            column_width: (room / columns as f64).min(sizes.max_column),
+            columns,
+            column_width: (room / count).min(sizes.max_column),
         })
     }
 
@@ -116,13 +124,12 @@ impl<'a> RowStrip<'a> {
 
     /// The record in the column at `x`, if it has been sent.
     pub fn record_at(&self, x: f64) -> Option<u64> {
-        let record = ((x - MARGIN) / self.column_width) as u64 + 1;
-        (record <= self.rows.sent).then_some(record)
+        (1..=self.rows.sent).find(|record| x < self.left_of(record + 1))
     }
 
     /// The x of the middle of a record's column.
     pub fn centre_of(&self, record: u64) -> f64 {
-        self.left_of(record) + self.column_width / 2.0
+        self.slot(&(record..record + 1)).x
     }
 
     pub fn markup(&self) -> String {
@@ -227,11 +234,18 @@ impl<'a> RowStrip<'a> {
         let is_rounded = self.snapshot.is_stage
             && self.is_broker()
             && !matches!(mark, RowMark::Duplicated | RowMark::Reordered);
-        for record in records.clone() {
-            let x = self.centre_of(record);
-            let slot = Slot { x, width, ..slot };
+        for piece in self.columns.pieces(records) {
+            let room = self.slot(&piece);
+            let width = width + room.width - self.column_width;
+            let slot = Slot {
+                x: room.x,
+                width,
+                ..slot
+            };
             if is_rounded {
                 shapes.add_rounded(mark, slot);
+            } else if piece.end - piece.start > 1 {
+                shapes.add_band(mark, slot);
             } else {
                 shapes.add(mark, slot);
             }
@@ -336,7 +350,7 @@ impl<'a> RowStrip<'a> {
     }
 
     fn left_of(&self, record: u64) -> f64 {
-        MARGIN + record.saturating_sub(1) as f64 * self.column_width
+        MARGIN + self.columns.before(record) * self.column_width
     }
 
     fn slot(&self, records: &Range<u64>) -> Slot {

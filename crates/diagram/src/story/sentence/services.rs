@@ -135,14 +135,16 @@ impl SceneFacts<'_> {
         let status = summary.index.status_after_events(self.scene.events.end);
         let is_served = status.has_responsive_leader();
         match status.partition.leader {
-            Some(broker) if !is_served && status.down.contains(broker) => {
+            Some(broker) if status.down.contains(broker) => {
                 return Some(say!(text, StageLeaderDown, broker));
             }
-            Some(broker) if !is_served && status.is_unresponsive(broker) => {
+            Some(broker) if status.is_unresponsive(broker) => {
                 return Some(say!(text, StageLeaderSilent, broker));
             }
             _ if !is_served => return Some(say!(text, StageNoWorkingLeader)),
-            Some(broker) if !status.leaders.contains(broker) => {
+            Some(broker)
+                if !status.leaders.contains(broker) && status.fault_of(broker).is_none() =>
+            {
                 return Some(say!(text, StageLeaderUnaware, broker));
             }
             _ => {}

@@ -34,8 +34,10 @@ fn round_trip(session: &Session) -> String {
 #[test]
 fn every_scenario_of_the_library_has_a_short_link() {
     for entry in library::entries() {
-        let session = Session::new(entry.id);
-        assert_eq!(round_trip(&session), format!("?scenario={}&v=1", entry.id));
+        let link = format!("?scenario={}&v=1", entry.id);
+        let session = Session::for_lab(&link);
+        assert_eq!(session.link(None), link);
+        round_trip(&Session::new(entry.id));
         assert_eq!(
             *Session::from_link(&session.link(None)).origin(),
             Origin::Library(entry.id)

@@ -74,7 +74,7 @@ fn no_scene_of_a_built_in_scenario_begins_or_ends_inside_a_fold() {
             continue;
         };
         let mut scenes = session.result().scenes.all().iter();
-        assert!(scenes.all(|it| it.end.at <= from || to <= it.start.at));
+        assert!(scenes.all(|it| it.busy_until <= from || to <= it.start.at));
         folded += 1;
     }
     assert!(folded >= 5, "{folded}");

@@ -8,6 +8,7 @@ use highwater_summary::forecast::ForecastSearch;
 
 use super::guidance::flips;
 use super::*;
+use crate::figure::AnswerLength;
 use crate::short_answer::ShortAnswer;
 use crate::toggle::Toggle;
 
@@ -41,7 +42,13 @@ fn short_answer(session: &Session) -> String {
     let short = ShortAnswer::for_lab(&text, session);
     let results = short.results.into_iter().map(|(words, _)| words);
     let entries = short.reason.entries.iter().map(|it| it.words(&text));
-    let reason: Vec<String> = entries.chain(short.reason.lines).collect();
+    let cause = entries.chain(short.reason.lines.clone());
+    // As on a phone, a reply replaces all but a key entry that it needs.
+    let key = short.reason.lead.clone();
+    let reason: Vec<String> = match short.reason.reply.clone() {
+        reply if reply.is_empty() => cause.collect(),
+        reply => key.into_iter().chain(reply).collect(),
+    };
     let lines = results.chain([short.clients, reason.join(" ")]);
     let lines: Vec<String> = lines.filter(|line| !line.is_empty()).collect();
     lines.join(" | ") + "\n"
@@ -172,7 +179,8 @@ fn a_comparison_of_one_toggle_gets_the_reply_about_run_b() {
     assert_eq!(reply(&compared("b.elr=on&b.acks=1")), "");
     assert_eq!(reply(&compared("b.retries=3")), "");
 
-    let figure = ShortAnswer::for_figure(&Text::english(), &compared("b.elr=on"));
+    let figure =
+        ShortAnswer::for_figure(&Text::english(), &compared("b.elr=on"), AnswerLength::Short);
     assert_eq!((figure.results.len(), figure.reason.lines.len()), (2, 0));
 }
 
@@ -240,7 +248,7 @@ fn the_result_is_the_worst_tile_or_the_one_that_a_flip_changed() {
 #[test]
 fn a_list_of_faults_never_stands_alone() {
     let session = open("at 0 produce\nat 1s kill 2,3\nat 15s produce");
-    let figure = ShortAnswer::for_figure(&Text::english(), &session);
+    let figure = ShortAnswer::for_figure(&Text::english(), &session, AnswerLength::Short);
     let reason = figure.reason.lines.join(" ");
     assert!(reason.contains("Writes need 2 in sync"), "{reason}");
     expect![[r#"
@@ -336,7 +344,7 @@ fn a_repair_includes_a_member_of_the_isr_that_has_failed_unnoticed() {
         "set client=java min.isr=3\nat 0 traffic every 500ms for 60s\nat 10s kill 1\nat 20s kill 3";
     let repair = |at| {
         let (text, session) = (Text::english(), live_at(script, at));
-        let (run, wait) = (session.result(), session.open_wait(&text).unwrap());
+        let (run, wait) = (session.result(), session.open_wait().unwrap());
         let forecast = ForecastSearch::new(&run.script, &run.run, wait).finish();
         describe_forecast(&text, &forecast.unwrap())
     };

@@ -53,7 +53,7 @@ const MOMENTS: &[(&str, &str, u64)] = &[
 fn lines(text: &Text, session: &Session, ms: u64) -> String {
     let run = session.result();
     let cause = Cause::of_result(text, run, Some(at(ms)), Part::Data);
-    let wait = OpenWait::in_live_play(&Present::new(text, run, at(ms)).entries().entries);
+    let wait = OpenWait::in_live_play(&run.entries_until(at(ms)).entries);
     let forecast = wait.and_then(|it| ForecastSearch::new(&run.script, &run.run, it).finish());
 
     let entries = cause

@@ -143,7 +143,7 @@ fn a_wait_is_on_the_lines_of_its_cause_and_its_victims() {
     let snapshot = stage_at(&incident("acks=all", "at 3.2s pause-fetch 3"), 6_200);
     let [producer, first, second, third, consumer] = notes(&snapshot);
     assert_eq!(producer, "6 waiting for broker 3");
-    assert_eq!([first, second, third], ["", "", "a client waits for it"]);
+    assert_eq!([first, second, third], ["", "", "blocks writes"]);
     assert_eq!(consumer, "6 not readable yet");
 
     assert_eq!(state(&snapshot, broker(1)), ["leader"]);
@@ -164,11 +164,11 @@ fn live_rows_start_with_room_for_thirty_records() {
     session.cue_live_play();
     let mut columns_at = |ms| {
         session.apply(Command::Seek(at(ms)));
-        session.stage_context(session.result(), Parts::ALL).columns
+        session.stage_context(session.result()).columns
     };
     assert_eq!([2_000, 15_400].map(&mut columns_at), [30, 30]);
     // The 31st record is sent at 15.5 s.
-    assert_eq!(columns_at(15_600), 60);
+    assert_eq!(columns_at(15_600), 48);
 }
 
 #[test]

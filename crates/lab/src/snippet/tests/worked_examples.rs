@@ -36,7 +36,7 @@ fn describe(embed: &Embed, session: &Session) -> String {
     let mut lines = vec![embed.form.fragment()];
     lines.push(crate::export::start_warnings(&text, &[session.result()]));
     if figure.answer.is_shown() {
-        let short = ShortAnswer::for_figure(&text, &session);
+        let short = ShortAnswer::for_figure(&text, &session, AnswerLength::Short);
         lines.extend(short.results.into_iter().map(|(words, _)| words));
         lines.extend(short.reason.lines);
     }
@@ -247,7 +247,7 @@ fn an_invalid_name_or_title_is_an_error() {
         ),
         (&long, "expected at most 120 characters"),
         ("fetch-rows=all", "expected merged or each"),
-        ("answer=brief", "expected on, short or off"),
+        ("answer=brief", "expected on, short, why or off"),
     ] {
         let (_, options) = Session::of_widget(&format!("?scenario=state-e&{attribute}&v=1"));
         let errors = widget::error_messages(&Text::english(), &options.mistakes);
@@ -325,7 +325,7 @@ fn a_short_answer_is_unknown_while_the_script_has_errors() {
         let (session, options) = Session::of_widget(&format!("?script={script}&answer=short&v=1"));
         let ShortAnswer {
             results, reason, ..
-        } = ShortAnswer::for_figure(&text, &session);
+        } = ShortAnswer::for_figure(&text, &session, AnswerLength::Short);
         let words: Vec<_> = results.iter().map(|(words, _)| words.as_str()).collect();
         assert_eq!((&words, reason.lines.len()), (&expected, 0), "{script}");
 
@@ -343,7 +343,7 @@ fn a_short_answer_is_unknown_while_the_script_has_errors() {
 fn data_says_when_an_unclean_election_would_recover_a_record() {
     let data = |steps: &str| {
         let session = Session::from_link(&format!("?script=set_min.isr=1~{steps}&v=1"));
-        ShortAnswer::for_figure(&Text::english(), &session)
+        ShortAnswer::for_figure(&Text::english(), &session, AnswerLength::Short)
             .results
             .remove(0)
             .0
@@ -376,13 +376,13 @@ fn a_figures_reason_is_one_entry_that_names_the_cause_in_every_language() {
     ] {
         let session = Session::from_link(&format!("?script={script}&client=java&v=1"));
         for text in every_language() {
-            let reason = ShortAnswer::for_figure(&text, &session)
+            let reason = ShortAnswer::for_figure(&text, &session, AnswerLength::Short)
                 .reason
                 .lines
                 .concat();
             assert!(reason.contains(cause), "{script}: {reason}");
         }
-        let english = ShortAnswer::for_figure(&Text::english(), &session)
+        let english = ShortAnswer::for_figure(&Text::english(), &session, AnswerLength::Short)
             .reason
             .lines;
         assert!(

@@ -13,7 +13,7 @@ use crate::components::playback::StagePlayback;
 use crate::components::running_cluster::RunningCluster;
 use crate::components::screen::answer::Answer;
 use crate::components::screen::stage::Stage;
-use crate::components::timelines::charts::ChartsView;
+use crate::components::timelines::charts::{ChartsView, HasChips};
 use crate::components::toggles::Toggles;
 use crate::i18n::use_text;
 use crate::pages::course::lesson::task::{Task, TaskStatus};
@@ -65,7 +65,7 @@ pub fn ExperimentScreen(
                 </div>
                 <StagePlayback is_suspended />
                 <div class="lab-panels lab-panel" data-panel="charts">
-                    <ChartsView panels=parts />
+                    <Provider value=HasChips><ChartsView panels=parts /></Provider>
                 </div>
             </div>
         </Provider>

@@ -10,9 +10,7 @@ use highwater_core::kafka::message::Node;
 use highwater_core::kafka::settings::Acks;
 use highwater_core::scenario::{Action, Scenario, Step, When};
 use highwater_core::sim::{Instant, Simulation};
-use highwater_i18n::Text;
 use highwater_lab::session::RunResult;
-use highwater_lab::session::present::Present;
 use highwater_summary::entry::EntryEffect;
 use highwater_summary::results::Harm;
 use highwater_summary::{LONG_WAIT, Service, ServiceState, WaitReason};
@@ -68,7 +66,7 @@ fn has_waited(result: &RunResult, service: Service, now: Millis) -> bool {
 
 fn check_entries(result: &RunResult, now: Millis) -> Result<(), String> {
     let instant = Instant::end_of(now);
-    let all = Present::new(&Text::english(), result, instant).entries();
+    let all = result.entries_until(instant);
     if all.entries.iter().any(|entry| entry.at > now) {
         return Err("lies in the future".to_owned());
     }

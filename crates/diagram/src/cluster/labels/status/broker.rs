@@ -168,14 +168,17 @@ fn state_labels(
         .collect()
 }
 
-/// "leader sees LEO 2", for a paused or slow follower whose log is longer than it last reported.
+/// "leader sees LEO 2", for a paused or slow follower whose log is longer than it last reported. On
+/// the stage, any fault counts.
 pub fn reported_leo_label(
     text: &Text,
     snapshot: &ClusterSnapshot,
     replica: &Replica,
     parts: Parts,
 ) -> Option<Label> {
-    let reports_late = |fault: &BrokerFault| *fault == BrokerFault::Paused || fault.is_slowdown();
+    let reports_late = |fault: &BrokerFault| {
+        snapshot.is_stage || *fault == BrokerFault::Paused || fault.is_slowdown()
+    };
     let is_shown =
         parts.has(FigurePart::Hw) && parts.has(FigurePart::Leo) && !parts.masks(Mask::ReportedLeo);
     if !is_shown
