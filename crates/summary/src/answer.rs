@@ -325,6 +325,7 @@ impl Answer {
         let clients = delays.map(|it| ClientWaits {
             service: it.kind,
             periods: &it.periods,
+            outages: outages.long_outages(it.kind).collect(),
             recoveries: outages.recoveries(it.kind),
             shown: answer.shown_periods[it.kind as usize],
         });

@@ -247,12 +247,12 @@ impl ForecastSearch {
             return Stage::Repairing;
         };
 
-        // A controller that returns lets all sessions expire together. Which restart is then enough
-        // depends on a race, so the restarts are omitted all at once or not at all.
-        let is_restart = |step: &RepairStep| matches!(step, RepairStep::Restart(_));
+        // A controller that returns lets all sessions expire together, so a race decides who leads.
+        // The brokers' repairs are then omitted all at once or not at all.
+        let controller = RepairStep::StartController;
         let omitted = repair.steps[untested];
-        let is_race = is_restart(&omitted) && repair.steps.contains(&RepairStep::StartController);
-        let is_kept = |step: &&RepairStep| **step != omitted && !(is_race && is_restart(step));
+        let is_race = omitted != controller && repair.steps.contains(&controller);
+        let is_kept = |step: &&RepairStep| **step != omitted && (!is_race || **step == controller);
 
         let steps = repair.steps.iter().filter(is_kept).copied().collect();
         match self.try_repair(steps) {

@@ -5,8 +5,8 @@ use std::ops::Range;
 
 use highwater_core::kafka::event::{Event, EventKind, Stop};
 use highwater_core::kafka::ids::{EventId, Millis, Offset};
+use highwater_core::sim::RecordVerdict;
 use highwater_core::sim::impact::{Blocker, Delivery, Write};
-use highwater_core::sim::{Impact, RecordVerdict, Run};
 
 use crate::cause::HangingTransaction;
 use crate::facts::{Facts, LONG_WAIT, is_missing};
@@ -22,9 +22,11 @@ pub struct Losses {
 
 impl Losses {
     pub(crate) fn new(facts: Facts<'_>) -> Losses {
-        let records = facts.verdict.records.iter().filter_map(|record| {
-            Some((loss_event(facts.run, facts.impact, record)?, record.record))
-        });
+        let records = facts
+            .verdict
+            .records
+            .iter()
+            .filter_map(|record| Some((loss_event(facts, record)?, record.record)));
         Losses {
             records: records.collect(),
             unnamed: unnamed_losses(facts),
@@ -87,7 +89,8 @@ pub fn dropped_at(write: &Write, record: &RecordVerdict) -> Option<Millis> {
 /// The event in which a record was lost, or `None` if it was not. A missing record counts as lost
 /// only if it was acknowledged or readable, or if it was sent with `acks=0` and no simulation limit
 /// ended the run early.
-fn loss_event(run: &Run, impact: &Impact, record: &RecordVerdict) -> Option<EventId> {
+fn loss_event(facts: Facts<'_>, record: &RecordVerdict) -> Option<EventId> {
+    let run = facts.run;
     if let Some(lost) = record.lost {
         // `lost.event` can be just the run's last event, unrelated to the loss, so search back for
         // a plausible cause. Stop at the record's ack (without an ack, where it became readable),
@@ -107,12 +110,13 @@ fn loss_event(run: &Run, impact: &Impact, record: &RecordVerdict) -> Option<Even
     if !is_missing(record) || run.cut_off {
         return None;
     }
-    unconfirmed_loss_event(run, impact, record)
+    unconfirmed_loss_event(facts, record)
 }
 
 /// The event in which a missing record was lost, if it was sent with `acks=0`.
-fn unconfirmed_loss_event(run: &Run, impact: &Impact, record: &RecordVerdict) -> Option<EventId> {
-    let write = impact.record(record.record);
+fn unconfirmed_loss_event(facts: Facts<'_>, record: &RecordVerdict) -> Option<EventId> {
+    let run = facts.run;
+    let write = facts.impact.record(record.record);
     let write = write.filter(|write| write.delivery == Delivery::Unconfirmed)?;
     let Some(append) = record.appended.last() else {
         // No broker appended this `acks=0` record, so it is lost once the producer considers it
@@ -129,7 +133,15 @@ fn unconfirmed_loss_event(run: &Run, impact: &Impact, record: &RecordVerdict) ->
     let first = later.first()?;
     let mut same_time = later.iter().take_while(|event| event.at == first.at);
     let election = same_time.find(|event| matches!(event.kind, EventKind::BecameLeader { .. }));
-    Some(election.unwrap_or(first).id)
+    let cause = election.unwrap_or(first);
+
+    // Without a leader at the end, only the election of a shorter log proves an earlier loss.
+    let is_shorter = matches!(cause.kind, EventKind::BecameLeader { epoch_start, .. } if epoch_start <= append.offset);
+    if is_shorter || facts.final_cluster().acting_leader().is_some() {
+        return Some(cause.id);
+    }
+    let last = later.iter().rfind(|event| may_cause_loss(&event.kind));
+    Some(last.unwrap_or(cause).id)
 }
 
 /// Whether an event is of a kind that can remove records from a log, or change which replica leads
@@ -156,8 +168,8 @@ fn unnamed_losses(facts: Facts<'_>) -> Vec<(EventId, UnnamedLoss)> {
 }
 
 /// Blames the election of a log that ends too early. Failing that, blames the last removal of a
-/// copy (the partition may have no leader), then the last election (the new leader may have other
-/// records at these offsets).
+/// copy (the partition may have no leader) or the last election (the new leader may have other
+/// records at these offsets), whichever is later.
 fn initial_loss_event(events: &[Event], offsets: &Range<Offset>) -> EventId {
     let elects_shorter_log = |event: &&Event| match event.kind {
         EventKind::BecameLeader { epoch_start, .. } => epoch_start < offsets.end,
@@ -177,8 +189,7 @@ fn initial_loss_event(events: &[Event], offsets: &Range<Offset>) -> EventId {
     events
         .iter()
         .find(elects_shorter_log)
-        .or_else(|| events.iter().rfind(drops_copy))
-        .or_else(|| events.iter().rfind(elects))
+        .or_else(|| events.iter().rfind(|it| drops_copy(it) || elects(it)))
         .map_or(EventId(0), |event| event.id)
 }
 

@@ -1161,3 +1161,102 @@ fn a_repair_does_not_rely_on_the_order_in_which_sessions_expire() {
          after 1s kill 3",
     );
 }
+
+#[test]
+fn an_outage_within_a_longer_wait_has_a_phase() {
+    assert_passes(
+        check_findings,
+        "set replicas=3,4,1,2
+         set broker.heartbeat.interval.ms=200
+         set broker.session.timeout.ms=1000
+         set fetch=manual
+         at 202ms produce acks=0 id=p1 producer=x
+         after 2.57s fetch 4
+         then freeze 3
+         then pause-fetch 3
+         after 546ms bounce 3",
+    );
+}
+
+#[test]
+fn an_outage_of_brief_periods_has_a_phase() {
+    assert_passes(
+        check_findings,
+        "set replicas=1
+         set brokers=1,2,3
+         set delivery.timeout.ms=0
+         set broker.heartbeat.interval.ms=200
+         set broker.session.timeout.ms=3000
+         after 7.008s bounce 1
+         after 17ms isolate 1
+         after 512ms produce 6
+         at 7.989s retention 13
+         after 2.191s bounce 1",
+    );
+}
+
+#[test]
+fn a_second_reassignment_names_its_own_target() {
+    assert_passes(
+        check_findings,
+        "set replicas=3,1,2
+         set brokers=1,2,3,4
+         then reassign 2,3,4
+         after 1ms reassign 2,1,3,4",
+    );
+}
+
+#[test]
+fn a_new_disk_is_no_reason_after_the_next_restart() {
+    assert_passes(
+        check_findings,
+        "set replicas=1,2
+         set broker.session.timeout.ms=500
+         after 434ms power-loss 1 keep=0
+         then wipe 2
+         at 3.182s start 1
+         after 2.116s start 2
+         after 585ms power-loss 2 keep=0
+         then config min.insync.replicas=1
+         after 1ms start 2",
+    );
+}
+
+#[test]
+fn a_loss_without_a_leader_appears_with_its_tile() {
+    assert_passes(
+        check_present_causes,
+        "set replicas=2,1
+         set brokers=1,2,3
+         set acks=0
+         after 6.486s power-loss 1 keep=0
+         after 0ms traffic every 250ms for 250ms
+         after 1.815s wipe 2",
+    );
+}
+
+#[test]
+fn a_repair_does_not_rely_on_who_wins_when_the_controller_returns() {
+    assert_passes(
+        check_named_repairs,
+        "set client=java
+         after 1s kill 2
+         after 0ms kill-controller
+         after 1s kill 1
+         after 1s kill 3
+         after 1s cut producer 1",
+    );
+}
+
+#[test]
+fn initial_records_that_the_leader_never_had_appear_with_their_tile() {
+    assert_passes(
+        check_present_causes,
+        "set kafka.version=2.7
+         set replicas=2,1
+         start leader=2 epoch=6 isr=1,2
+           broker 2 log=0:9,3:11,4:8,6:4 hw=5
+           broker 1 log=0:4,1:12,2:3,3:11,5:1 hw=31
+         at 3.543s power-loss 1 keep=0",
+    );
+}

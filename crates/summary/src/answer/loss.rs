@@ -274,13 +274,10 @@ impl Evidence<'_> {
                 next.explain(facts, events, offset, had_it)
             }
             Origin::Vacancy(Some(damage)) => (LossCause::NoCopyLeft, damage),
-            Origin::Vacancy(None) => {
-                // A record without an ack has no proof but its append, which precedes the vacancy.
-                let mut changes = facts.index.partition_changes().iter();
-                let vacancy = changes.rfind(|it| it.changes_leader()).map(|it| it.event);
-                let last = proofs.clone().chain(vacancy).max();
-                (LossCause::NoElectableCopy, last.unwrap_or(proved))
-            }
+            Origin::Vacancy(None) => (
+                LossCause::NoElectableCopy,
+                proofs.clone().max().unwrap_or(proved),
+            ),
         };
 
         let passed_over = match (group.origin, cause) {

@@ -159,12 +159,15 @@ fn sufficient_candidates(earlier: &[Event], candidates: &BrokerSet, elr: &Broker
 fn skipped_for_new_disk(earlier: &[Event], active: &BrokerSet) -> Option<BrokerId> {
     let is_leaderless = |event: &&Event| !matches!(&event.kind, EventKind::PartitionChanged { before, .. } if before.leader.is_some());
     let since = earlier.iter().rev().take_while(is_leaderless);
+
+    // Only a broker's latest unfencing counts, because it has reported its new disk since then.
+    let mut seen = BrokerSet::new();
     since
         .filter_map(|event| match event.kind {
             EventKind::BrokerUnfenced {
                 broker,
-                skipped_for_new_disk: true,
-            } => Some(broker),
+                skipped_for_new_disk,
+            } => (seen.insert(broker) && skipped_for_new_disk).then_some(broker),
             _ => None,
         })
         .find(|id| active.contains(*id))

@@ -8,13 +8,15 @@ use crate::answer::{Loss, LossCause, MissingBecause};
 use crate::cause::Phase;
 use crate::facts::{Facts, LONG_WAIT, NOTICEABLE};
 use crate::interval::Period;
-use crate::outages::Service;
+use crate::outages::{Service, ServiceOutage};
 use crate::waits::WaitPeriod;
 
 /// What one client waited for.
 pub(crate) struct ClientWaits<'a> {
     pub service: Service,
     pub periods: &'a [WaitPeriod],
+    /// The outages of a second or more. Each has a phase, even within a longer wait.
+    pub outages: Vec<&'a ServiceOutage>,
     /// The ends of the outages after which the client worked again.
     pub recoveries: Vec<Millis>,
     /// The outage or wait in the client's tile. It has entries however brief it is.
@@ -50,7 +52,7 @@ fn waits_of(facts: Facts<'_>, client: &ClientWaits<'_>) -> Vec<(Period, Vec<Phas
         b.start.since(end) < NOTICEABLE && !client.recoveries.contains(&end)
     };
 
-    let mut waits = Vec::new();
+    let mut waits: Vec<(Period, Vec<Phase>)> = Vec::new();
     for periods in client.periods.chunk_by(is_one_wait) {
         let period = Period::new(periods[0].start, periods[periods.len() - 1].end);
         let is_shown = client
@@ -60,6 +62,22 @@ fn waits_of(facts: Facts<'_>, client: &ClientWaits<'_>) -> Vec<(Period, Vec<Phas
             waits.push((period, Phase::all(facts, periods)));
         }
     }
+
+    for outage in &client.outages {
+        let overlaps = |period: Period| period.overlap(outage.period) > Millis(0);
+        let mut phases = waits.iter().flat_map(|(_, phases)| phases);
+        if phases.any(|it| overlaps(it.period)) {
+            continue;
+        }
+        match waits.iter_mut().find(|(period, _)| overlaps(*period)) {
+            Some((_, phases)) => {
+                phases.extend(outage.phases.clone());
+                phases.sort_by_cached_key(|it| it.period.start);
+            }
+            None => waits.push((outage.period, outage.phases.clone())),
+        }
+    }
+    waits.sort_by_cached_key(|(period, _)| period.start);
     waits
 }
 

@@ -4,7 +4,7 @@ use highwater_core::kafka::cause::Rule;
 use highwater_core::kafka::event::{ChangeReason, Event, EventKind, Incident};
 use highwater_core::kafka::ids::{BrokerId, BrokerSet, EventId, Millis};
 use highwater_core::kafka::message::Node;
-use highwater_core::scenario::value::StepOutcome;
+use highwater_core::scenario::value::{Action, StepOutcome};
 
 use super::{Elected, Entry, EntryEvent};
 use crate::cause::{expired_session, removal_rule};
@@ -169,9 +169,20 @@ impl Finder<'_> {
     fn read_reassignment(&mut self, change: &PartitionChange) {
         let what = match change.reason {
             ChangeReason::Reassignment => {
-                let mut replicas = change.after.replicas.clone();
-                replicas.retain(|id| !change.after.removing.contains(id));
-                EntryEvent::Reassignment(replicas)
+                // The partition keeps parts of an earlier reassignment, so only the step has the target.
+                let steps = &self.facts.run.scenario.steps;
+                let mut earlier = self.facts.run.events[..change.event.0 as usize]
+                    .iter()
+                    .rev();
+                let target = earlier.find_map(|event| match event.kind {
+                    EventKind::Step { step }
+                        if let Action::Reassign(target) = &steps[step as usize].action =>
+                    {
+                        Some(target.clone())
+                    }
+                    _ => None,
+                });
+                EntryEvent::Reassignment(target.unwrap_or_default())
             }
             ChangeReason::ReassignmentCancelled => EntryEvent::ReassignmentCancelled,
             _ => return,
