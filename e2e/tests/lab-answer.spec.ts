@@ -39,7 +39,7 @@ test("a loss that a flip leaves alone keeps its cause on a phone, also through a
   for (const path of [undefined, new URL(page.url()).search]) {
     if (path) await open(page, path);
     await expect(verdict(page).getByRole("strong")).toHaveText(/^Still \d+\srecords lost$/);
-    await expect(presentCause(page)).toHaveText(/\(acks=1\)\. With min\.insync\.replicas=1, /, { useInnerText: true });
+    await expect(presentCause(page)).toHaveText(/\(acks=1\)\.\s+With min\.insync\.replicas=1, /, { useInnerText: true });
   }
 });
 
