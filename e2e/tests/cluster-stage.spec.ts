@@ -66,10 +66,11 @@ test("what the leader sees is whole beside the offsets, or left out", async ({
 	const { x, width } = await box(label);
 	expect(x + width).toBeLessThan((await box(button(follower, "Resume"))).x);
 
-	for (const more of ["", "&b.acks=all"]) {
-		await openStall(31, more);
-		await expect(follower.getByText("LEO 124")).toBeInViewport({ ratio: 0.9 });
-		await expect(label).toBeAttached();
-		await expect(label).not.toBeInViewport();
-	}
+	await openStall(31);
+	await expect(follower.getByText("LEO 124")).toBeInViewport({ ratio: 0.9 });
+	await expect(label).toBeAttached();
+	await expect(label).not.toBeInViewport();
+
+	await openStall(31, "&b.acks=all");
+	await expect(label).toBeInViewport({ ratio: 1 });
 });

@@ -109,6 +109,15 @@ impl Default for FigureSpec {
 }
 
 impl FigureSpec {
+    /// A table, buttons and a question leave no room for the list, so `why` then means `short`.
+    pub(crate) fn fitting_answer(&self) -> AnswerLength {
+        let is_crowded = !self.rows.is_empty() || self.has_buttons() || self.question.is_some();
+        match self.answer {
+            AnswerLength::Why if is_crowded => AnswerLength::Short,
+            answer => answer,
+        }
+    }
+
     /// The diagrams of a figure with buttons, unless its author chooses others.
     pub(crate) const RUNNING_DIAGRAMS: &[FigurePart] = &[FigurePart::Cluster, FigurePart::Acks];
 
@@ -216,7 +225,7 @@ impl FigureSpec {
             ("buttons", self.buttons.attribute()),
             ("hide", names(PartView::IN_HIDE_ATTRIBUTE, false)),
             ("layout", layout.to_owned()),
-            ("answer", self.answer.name().to_owned()),
+            ("answer", self.fitting_answer().name().to_owned()),
             ("fetch-rows", fetch_rows.to_owned()),
             ("broker-names", broker_names.join(",")),
             (

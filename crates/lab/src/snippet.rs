@@ -82,6 +82,12 @@ impl Embed {
         form.picture_url = hosting::without_credentials(form.picture_url.trim());
         let mut view = published.link_view(Some(form.locale.folder()));
         form.apply_to_view(&mut view);
+        // The lab opens this link too, and must show the figure's moment.
+        let opens_by_itself = form.figure.has_buttons() || form.figure.question.is_some();
+        if view.playhead.is_none() && !opens_by_itself {
+            let figure = published.with_link_view(&link::write(&view));
+            view.playhead = figure.link_view(None).playhead;
+        }
         let name = match (&form.lesson, &view.content) {
             (Some(step), _) => step.slug.as_str(),
             (_, link::Content::Library(id) | link::Content::Recording(id)) => id,

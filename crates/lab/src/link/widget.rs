@@ -220,12 +220,7 @@ pub fn read(address: &str) -> WidgetOptions {
         options.figure.question = None;
         options.figure.buttons = Buttons::default();
     }
-    let figure = &mut options.figure;
-    if figure.answer == AnswerLength::Why
-        && (!figure.rows.is_empty() || figure.has_buttons() || figure.question.is_some())
-    {
-        figure.answer = AnswerLength::Short;
-    }
+    options.figure.answer = options.figure.fitting_answer();
     if options.figure.has_buttons() {
         let parts = &mut options.figure.parts;
         if seen.contains(&"show") && parts.has_any(&[PartView::Timelines]) {

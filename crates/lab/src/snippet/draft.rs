@@ -94,7 +94,10 @@ impl Draft {
 
         let moments = kind::playhead_choices(text, session);
         let is_offered = moments.iter().any(|(at, _)| Some(*at) == form.playhead);
-        if form.playhead == old_defaults.playhead || !is_offered {
+        // A published question without a moment has chosen its own.
+        let is_settled =
+            self.is_reopened && form.playhead.is_none() && form.figure.question.is_some();
+        if !is_settled && (form.playhead == old_defaults.playhead || !is_offered) {
             form.playhead = new_defaults.playhead;
         }
 

@@ -393,7 +393,8 @@ impl EmbedForm {
     /// link. Removes state that the figure does not use, such as run B for a table.
     pub(super) fn apply_to_view(&self, view: &mut link::View) {
         let has_moment = self.figure.parts.has(FigurePart::Cluster)
-            || self.timeline_view != TimelineView::Story
+            || (self.timeline_view != TimelineView::Story
+                && !self.figure.parts.has(FigurePart::Requests))
             || self.figure.question.is_some();
         view.playhead = if has_moment && !self.figure.has_buttons() {
             self.playhead

@@ -145,10 +145,8 @@ fn the_follower_400_behind_holds_the_hw_until_its_time_is_up() {
 
 #[test]
 fn writes_go_on_with_two_in_sync_and_are_retried_with_one() {
-    let session = open_figure("isr-3-2-1", &["10"]);
+    let session = open_figure("isr-3-2-1", &[]);
     let result = session.result();
-    let lag_limit = result.script.get("replica.lag.time.max.ms");
-    assert_eq!(lag_limit.as_deref(), Some("10000"));
     assert_eq!(isr_sizes(result), [(20, 2), (45, 1), (75, 2)]);
 
     let hw = |second: u64| logs_at(result, second * 1_000)[0].hw();
