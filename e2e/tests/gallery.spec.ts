@@ -112,6 +112,8 @@ test("the skip link and another language keep the open figure", async ({ page })
 
   await page.getByRole("button", { name: "language and theme" }).click();
   await page.getByRole("link", { name: "한국어" }).click();
+  // Every figure shows until the new page has its style sheet.
+  await expect(page.getByRole("region")).toHaveCount(1);
   await expect(page.getByRole("region")).toHaveAccessibleName("ack 유실, 재시도, 그리고 중복");
 });
 
