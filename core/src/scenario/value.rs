@@ -419,6 +419,44 @@ pub enum StepOutcome {
     NeverHappened,
     /// Kafka returned an error.
     Error(KafkaError),
-    /// The step was impossible for the given reason, such as "no broker is running".
-    Impossible(&'static str),
+    /// The step did not apply to the cluster's state, and was skipped.
+    Impossible(SkipReason),
+}
+
+/// Why a step was impossible.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[cfg_attr(feature = "json", derive(serde::Serialize), serde(into = "&str"))]
+pub enum SkipReason {
+    NoBrokerRunning,
+    NoOpenTransaction,
+    NoLeader,
+    BrokerRunning,
+    BrokerDown,
+    BrokerUnresponsive,
+    BrokerNotFrozen,
+    RegistrationFailed,
+    ControllerRunning,
+    ControllerDown,
+    NotInRelease,
+    IsrNotAllowed,
+}
+
+/// The words that a run's JSON has.
+impl From<SkipReason> for &'static str {
+    fn from(reason: SkipReason) -> &'static str {
+        match reason {
+            SkipReason::NoBrokerRunning => "no broker is running",
+            SkipReason::NoOpenTransaction => "no transaction is open",
+            SkipReason::NoLeader => "there is no leader",
+            SkipReason::BrokerRunning => "the broker is running",
+            SkipReason::BrokerDown => "the broker is down",
+            SkipReason::BrokerUnresponsive => "the broker does not respond",
+            SkipReason::BrokerNotFrozen => "the broker is not frozen",
+            SkipReason::RegistrationFailed => "the broker could not register",
+            SkipReason::ControllerRunning => "the controller is running",
+            SkipReason::ControllerDown => "the controller is down",
+            SkipReason::NotInRelease => "the release does not support it",
+            SkipReason::IsrNotAllowed => "no leader may propose that ISR now",
+        }
+    }
 }

@@ -11,10 +11,7 @@ use crate::kafka::ids::{BrokerId, BrokerSet, EventId, LeaderEpoch, Millis, Offse
 use crate::kafka::message::{Body, FetchRequest, ListOffsetsRequest, MetadataImage, Node};
 use crate::kafka::settings::{Isolation, IsrMode};
 use crate::kafka::sink::Sink;
-use crate::scenario::value::{Action, StepOutcome};
-
-/// The failure reason of an admin step when no broker is running to receive its request.
-pub(super) const NO_BROKER_RUNNING: &str = "no broker is running";
+use crate::scenario::value::{Action, SkipReason, StepOutcome};
 
 /// The consumer's default `fetch.max.bytes`.
 const FETCH_MAX_BYTES: u64 = 50 << 20;
@@ -152,7 +149,7 @@ impl Simulation {
         recorder: &mut Recorder,
     ) -> StepOutcome {
         if matches!(action, Action::Elect(_) | Action::SetConfig(_)) && self.admin_call_fails() {
-            return StepOutcome::Impossible(NO_BROKER_RUNNING);
+            return StepOutcome::Impossible(SkipReason::NoBrokerRunning);
         }
         if self.is_controller_vacant()
             && let Some(outcome) = self.perform_without_controller(action, event, recorder)
@@ -189,7 +186,7 @@ impl Simulation {
                 return if self.leader_proposes(&isr, event, recorder) {
                     StepOutcome::Done
                 } else {
-                    StepOutcome::Impossible("no leader may propose that ISR now")
+                    StepOutcome::Impossible(SkipReason::IsrNotAllowed)
                 };
             }
             Action::ProposeIsr(isr) => self.force_isr(&isr, event, recorder),

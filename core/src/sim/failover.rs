@@ -8,7 +8,7 @@ use crate::kafka::cause::{Cause, Quantity, Rule};
 use crate::kafka::event::EventKind;
 use crate::kafka::ids::{EventId, Millis};
 use crate::kafka::message::Node;
-use crate::scenario::value::StepOutcome;
+use crate::scenario::value::{SkipReason, StepOutcome};
 
 /// The time from the loss of the active controller until another voter takes over: Kafka's default
 /// `controller.quorum.fetch.timeout.ms`.
@@ -36,7 +36,7 @@ impl Simulation {
         if self.cluster.controller.running {
             self.stop_controller(recorder);
         } else if self.failover.take().is_none() {
-            return StepOutcome::Impossible("the controller is down");
+            return StepOutcome::Impossible(SkipReason::ControllerDown);
         }
         StepOutcome::Done
     }
@@ -47,7 +47,7 @@ impl Simulation {
         recorder: &mut Recorder,
     ) -> StepOutcome {
         if self.cluster.controller.running {
-            return StepOutcome::Impossible("the controller is running");
+            return StepOutcome::Impossible(SkipReason::ControllerRunning);
         }
         recorder.report(
             EventKind::ControllerStarted { elected: false },
@@ -70,7 +70,7 @@ impl Simulation {
         } else if let Some(failover) = &mut self.failover {
             failover.is_reversible = false;
         } else {
-            return StepOutcome::Impossible("the controller is down");
+            return StepOutcome::Impossible(SkipReason::ControllerDown);
         }
         StepOutcome::Done
     }

@@ -14,7 +14,7 @@ use crate::kafka::release::Feature;
 use crate::kafka::rules::ControllerKind;
 use crate::kafka::settings::IsrMode;
 use crate::scenario::notices::missing_for;
-use crate::scenario::value::{Action, StepOutcome};
+use crate::scenario::value::{Action, SkipReason, StepOutcome};
 
 /// `controller.quorum.request.timeout.ms`: a longer pause times out a broker's metadata fetch.
 const METADATA_FETCH_TIMEOUT: Millis = Millis(2_000);
@@ -41,7 +41,7 @@ impl Simulation {
 
     /// Why a script step cannot run: the Kafka release does not support it, or the target broker is
     /// unresponsive.
-    pub(super) fn obstacle(&self, action: &Action) -> Option<&'static str> {
+    pub(super) fn obstacle(&self, action: &Action) -> Option<SkipReason> {
         let settings = &self.cluster.settings;
         let controller = &self.cluster.controller;
         let replaces_reassignment =
@@ -51,7 +51,7 @@ impl Simulation {
             || (*action == Action::ControllerFailover
                 && settings.rules.controller == ControllerKind::ZooKeeper)
         {
-            return Some("the release does not support it");
+            return Some(SkipReason::NotInRelease);
         }
 
         let leader = controller.partition.leader;
@@ -69,7 +69,7 @@ impl Simulation {
             Action::ListOffset { .. } => self.is_unresponsive(leader?),
             _ => false,
         };
-        is_unresponsive.then_some("the broker does not respond")
+        is_unresponsive.then_some(SkipReason::BrokerUnresponsive)
     }
 
     pub(super) fn perform_incident(
@@ -81,14 +81,14 @@ impl Simulation {
         match *action {
             Action::Freeze(broker) => {
                 if !self.cluster.is_up(Node::Broker(broker)) {
-                    return StepOutcome::Impossible("the broker is down");
+                    return StepOutcome::Impossible(SkipReason::BrokerDown);
                 }
                 self.stalls.frozen.insert(broker, self.now);
                 self.report(broker, Incident::Frozen, recorder);
             }
             Action::Thaw(broker) => {
                 let Some(&since) = self.stalls.frozen.get(&broker) else {
-                    return StepOutcome::Impossible("the broker is not frozen");
+                    return StepOutcome::Impossible(SkipReason::BrokerNotFrozen);
                 };
                 self.report(broker, Incident::Thawed, recorder);
                 self.refetch_metadata(broker, self.now.since(since));
@@ -113,7 +113,7 @@ impl Simulation {
             }
             Action::Retention(start) => {
                 let Some(leader) = self.cluster.acting_leader().map(|b| b.id) else {
-                    return StepOutcome::Impossible("there is no leader");
+                    return StepOutcome::Impossible(SkipReason::NoLeader);
                 };
                 self.on_broker(leader, event, recorder, |b, context, out| {
                     b.apply_retention(context, start, out)

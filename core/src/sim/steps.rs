@@ -15,7 +15,7 @@ use crate::kafka::ids::{BrokerId, EventId, Millis};
 use crate::kafka::message::Node;
 use crate::kafka::producer::CallState;
 use crate::kafka::settings::{FetchMode, ProducerMetadata};
-use crate::scenario::value::{AWAIT_LIMIT, Action, StepOutcome, When};
+use crate::scenario::value::{AWAIT_LIMIT, Action, SkipReason, StepOutcome, When};
 
 /// The time that a script's `fetch` step allows for each round trip. It exceeds one fetch back-off
 /// plus one fetch wait.
@@ -89,7 +89,7 @@ impl Simulation {
         let outcome = match action {
             Action::Wait(_) => StepOutcome::Done,
             Action::Start { broker, .. } if !self.cluster.is_up(Node::Broker(broker)) => {
-                StepOutcome::Impossible("the broker could not register")
+                StepOutcome::Impossible(SkipReason::RegistrationFailed)
             }
             _ if done => StepOutcome::Done,
             _ => StepOutcome::NeverHappened,
@@ -336,10 +336,10 @@ impl Simulation {
         let up = self.cluster.is_up(Node::Broker(broker));
         let starts = matches!(action, Action::Start { .. });
         if starts && up {
-            return StepOutcome::Impossible("the broker is running");
+            return StepOutcome::Impossible(SkipReason::BrokerRunning);
         }
         if !starts && !up {
-            return StepOutcome::Impossible("the broker is down");
+            return StepOutcome::Impossible(SkipReason::BrokerDown);
         }
 
         self.unfreeze(broker);

@@ -15,7 +15,7 @@ use crate::kafka::event::{EventKind, TransactionState};
 use crate::kafka::ids::{BrokerId, MessageId, Millis};
 use crate::kafka::message::ProduceRequest;
 use crate::kafka::record::{Batch, Payload, ProducerStamp};
-use crate::scenario::value::StepOutcome;
+use crate::scenario::value::{SkipReason, StepOutcome};
 
 /// How long the transaction coordinator waits before it resends a commit or abort marker.
 const MARKER_BACKOFF: Millis = Millis(100);
@@ -88,7 +88,7 @@ impl Simulation {
             self.progress.transaction.take(),
             transactions.all.last_mut(),
         ) else {
-            return StepOutcome::Impossible("no transaction is open");
+            return StepOutcome::Impossible(SkipReason::NoOpenTransaction);
         };
         open.ending = Some(EndCall { commit, step });
         transactions.active_from = transactions.active_from.min(transactions.all.len() - 1);

@@ -2,7 +2,7 @@
 
 use highwater_core::kafka::error::KafkaError;
 use highwater_core::kafka::event::EventKind;
-use highwater_core::scenario::value::{Produce, StepOutcome};
+use highwater_core::scenario::value::{Produce, SkipReason, StepOutcome};
 use highwater_core::scenario::{Action, ConfigChange, ElectionKind, Scenario, Step};
 use highwater_core::sim::Run;
 
@@ -269,26 +269,25 @@ pub fn outcome(text: &Text, outcome: &StepOutcome) -> Option<String> {
         StepOutcome::Impossible(reason) => Some(say!(
             text,
             OutcomeImpossible,
-            reason = translate_skip_reason(text, reason)
+            reason = describe_skip_reason(text, *reason)
         )),
     }
 }
 
-/// Translates the simulator's reason for skipping a step. An unknown reason stays in English.
-fn translate_skip_reason(text: &Text, reason: &str) -> String {
+fn describe_skip_reason(text: &Text, reason: SkipReason) -> String {
     match reason {
-        "no broker is running" => say!(text, ImpossibleNoBroker),
-        "no transaction is open" => say!(text, ImpossibleNoTransaction),
-        "there is no leader" => say!(text, ImpossibleNoLeader),
-        "the broker is running" => say!(text, ImpossibleRunning),
-        "the broker is down" => say!(text, ImpossibleDown),
-        "the controller is running" => say!(text, ImpossibleControllerRunning),
-        "the controller is down" => say!(text, ImpossibleControllerDown),
-        "the release does not support it" => say!(text, ImpossibleInRelease),
-        "the broker does not respond" => say!(text, ImpossibleUnresponsive),
-        "the broker is not frozen" => say!(text, ImpossibleNotFrozen),
-        "the broker could not register" => say!(text, ImpossibleToRegister),
-        other => other.to_owned(),
+        SkipReason::NoBrokerRunning => say!(text, ImpossibleNoBroker),
+        SkipReason::NoOpenTransaction => say!(text, ImpossibleNoTransaction),
+        SkipReason::NoLeader => say!(text, ImpossibleNoLeader),
+        SkipReason::BrokerRunning => say!(text, ImpossibleRunning),
+        SkipReason::BrokerDown => say!(text, ImpossibleDown),
+        SkipReason::BrokerUnresponsive => say!(text, ImpossibleUnresponsive),
+        SkipReason::BrokerNotFrozen => say!(text, ImpossibleNotFrozen),
+        SkipReason::RegistrationFailed => say!(text, ImpossibleToRegister),
+        SkipReason::ControllerRunning => say!(text, ImpossibleControllerRunning),
+        SkipReason::ControllerDown => say!(text, ImpossibleControllerDown),
+        SkipReason::NotInRelease => say!(text, ImpossibleInRelease),
+        SkipReason::IsrNotAllowed => say!(text, ImpossibleIsr),
     }
 }
 

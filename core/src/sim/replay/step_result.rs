@@ -9,8 +9,7 @@ use crate::kafka::event::{Event, EventKind, Outcome, QueryAnswer};
 use crate::kafka::producer::CallState;
 use crate::kafka::record::Batch;
 use crate::scenario::trace::{LogEntry, StepResult};
-use crate::scenario::value::StepOutcome;
-use crate::sim::cluster_steps::NO_BROKER_RUNNING;
+use crate::scenario::value::{SkipReason, StepOutcome};
 use crate::sim::{Simulation, StepRecord};
 
 /// The result of a step in the simulation. `Err` describes an outcome that no recording can
@@ -34,8 +33,8 @@ pub(super) fn compare(
         .map(|step| &step.outcome)
     {
         None | Some(StepOutcome::NeverHappened) => Err("never finished"),
-        Some(StepOutcome::Impossible(NO_BROKER_RUNNING)) => Ok(StepResult::NoBroker),
-        Some(StepOutcome::Impossible(reason)) => Err(*reason),
+        Some(StepOutcome::Impossible(SkipReason::NoBrokerRunning)) => Ok(StepResult::NoBroker),
+        Some(StepOutcome::Impossible(reason)) => Err((*reason).into()),
         Some(StepOutcome::Error(error)) => Ok(StepResult::Done(Some(*error))),
         Some(StepOutcome::Done) => match answer {
             Some(answer) => of_query(answer, recorded, simulation),

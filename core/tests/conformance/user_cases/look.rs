@@ -65,7 +65,7 @@ pub fn at_step(moment: &Moment<'_>, step: &NotationStep, labels: &Labels, findin
     for record in moment.steps {
         // A rejected election or config change fails unless the case expects that.
         if let StepOutcome::Impossible(why) = record.outcome {
-            findings.differs("outcome", format!("impossible: {why}"));
+            findings.differs("outcome", format!("impossible: {why:?}"));
         }
         if let (StepOutcome::Error(error), None) = (record.outcome.clone(), raw.get("expect")) {
             findings.differs("outcome", format!("refused: {}", error.name()));

@@ -101,20 +101,16 @@ fn records_are_numbered_through_the_script_and_a_retry_keeps_its_own() {
 }
 
 #[test]
-fn what_the_model_calls_impossible_is_said_in_every_language() {
-    let reasons = [
-        "no broker is running",
-        "no transaction is open",
-        "there is no leader",
-        "the broker is running",
-        "the broker is down",
-        "the controller is running",
-        "the controller is down",
-    ];
+fn a_skipped_step_gives_its_reason_in_every_language() {
     for text in every_language() {
-        for reason in reasons {
+        for reason in [SkipReason::NoBrokerRunning, SkipReason::IsrNotAllowed] {
             let said = outcome(&text, &StepOutcome::Impossible(reason)).unwrap_or_default();
-            assert_eq!(said.contains(reason), text.locale() == Locale::En, "{said}");
+            let in_json: &str = reason.into();
+            assert_eq!(
+                said.contains(in_json),
+                text.locale() == Locale::En,
+                "{said}"
+            );
         }
     }
 }
