@@ -47,7 +47,7 @@ impl World {
             let wrote = deciding.partition.partition_epoch != baseline::BASE_PARTITION_EPOCH;
             let elected = deciding.partition.leader_epoch != epoch_before;
             let decision = Decision {
-                broker: process.map_or(0, |process| self.intern_broker(&process)),
+                broker: process.map(|process| self.intern_broker(&process)),
                 controller: self.intern_controller(deciding),
                 wrote,
             };

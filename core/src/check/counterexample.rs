@@ -196,7 +196,7 @@ fn describe_fetch(world: &World, before: &State, index: u8, lost: bool) -> Check
     // Replay the fetch to collect its requests. It succeeded in the search, so it cannot fail.
     let mut asked = Vec::new();
     let outbox = &mut Outbox::default();
-    let _ = world.exchange(&mut leading, &mut following, lost, &mut asked, outbox);
+    world.exchange(&mut leading, &mut following, lost, &mut asked, outbox);
 
     CheckEvent::Fetch {
         broker: world.ids[usize::from(index)],

@@ -325,8 +325,9 @@ impl Expansion<'_> {
             }
             let changed = match act {
                 Act::Restart | Act::Clean | Act::Unfence => decision.broker,
-                _ => stopped.map_or(broker, |effect| effect.state),
+                _ => stopped.map(|effect| effect.state),
             };
+            let changed = changed.unwrap_or(broker);
             after.brokers[usize::from(index)] = changed;
             if !self.world.view(changed).up {
                 registration_ends(self.world, index, after);

@@ -7,7 +7,7 @@
 use super::event::Asked;
 use super::outbox::Outbox;
 use super::pack;
-use super::world::{BrokerStateId, ControllerStateId, Effect, PartitionRecord, World};
+use super::world::{BrokerStateId, ControllerStateId, Effect, PartitionRecord, PeerStateId, World};
 use crate::kafka::broker::Broker;
 use crate::kafka::controller::Controller;
 use crate::kafka::ids::{MessageId, Millis, Offset, SendId};
@@ -57,8 +57,8 @@ impl World {
     fn memoized_with_peer(
         &mut self,
         key: u64,
-        compute: impl FnOnce(&mut World) -> Option<(Effect, u32)>,
-    ) -> Option<(Effect, u32)> {
+        compute: impl FnOnce(&mut World) -> Option<(Effect, PeerStateId)>,
+    ) -> Option<(Effect, PeerStateId)> {
         if let Some(known) = self.memo.get(key) {
             return known;
         }
@@ -217,13 +217,10 @@ impl World {
             let mut leading = world.broker_state(leader);
             let mut following = world.broker_state(follower);
             let mut outbox = Outbox::default();
-            world.exchange(
-                &mut leading,
-                &mut following,
-                lost,
-                &mut Vec::new(),
-                &mut outbox,
-            )?;
+            let asked = &mut Vec::new();
+            if !world.exchange(&mut leading, &mut following, lost, asked, &mut outbox) {
+                return None;
+            }
 
             let effect = world.effect_on(&leading, &outbox);
             let follower_after = world.intern_broker(&following);
@@ -232,8 +229,8 @@ impl World {
         })
     }
 
-    /// Exchanges the requests and responses of one fetch event. Returns `None` if the event is
-    /// impossible.
+    /// Exchanges the requests and responses of one fetch event. Returns whether the event is
+    /// possible. Only the response to an ordinary fetch can be `lost`.
     pub fn exchange(
         &self,
         leading: &mut Broker,
@@ -241,20 +238,22 @@ impl World {
         lost: bool,
         asked: &mut Vec<Asked>,
         outbox: &mut Outbox,
-    ) -> Option<()> {
+    ) -> bool {
         let context = self.context();
         let leo_before = following.leo();
         following.follower_fetch_due(&context, 0, outbox);
 
         for _ in 0..MAX_EXCHANGES {
-            let (id, request) = outbox.take()?;
+            let Some((id, request)) = outbox.take() else {
+                break;
+            };
             if let Body::FetchRequest(fetch) = &request.body {
                 let diverges = leading
                     .read(fetch, &context)
                     .is_ok_and(|read| read.diverging.is_some());
                 if !diverges && following.leo() < leo_before {
                     // The follower has finished truncating, which is an event of its own.
-                    return (!lost).then_some(());
+                    return !lost;
                 }
                 if lost && !diverges {
                     // The leader serves the fetch, but the follower sees only a disconnect.
@@ -262,7 +261,7 @@ impl World {
                     leading.fetch(&context, id, request.from, fetch, outbox);
                     outbox.take();
                     following.fetch_disconnected(&context, id, outbox);
-                    return Some(());
+                    return true;
                 }
             }
 
@@ -272,12 +271,14 @@ impl World {
                 _ => Asked::Fetch,
             });
             self.deliver_request(leading, id, &request, outbox);
-            let (_, answer) = outbox.take()?;
+            let Some((_, answer)) = outbox.take() else {
+                break;
+            };
             if self.deliver_response(following, id, &answer, outbox) {
-                return (!lost).then_some(());
+                return !lost;
             }
         }
-        None
+        false
     }
 
     fn deliver_request(

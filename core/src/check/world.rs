@@ -26,6 +26,8 @@ pub(super) const MAX_REPLICAS: usize = 5;
 pub(super) type BrokerStateId = u32;
 /// Identifies one state of the controller in the [`World`].
 pub(super) type ControllerStateId = u32;
+/// The state of the other node in an event: a follower's in a fetch, and otherwise the controller's.
+pub(super) type PeerStateId = u32;
 
 /// A summary of a broker state: the fields needed to find the enabled events and to evaluate the
 /// properties.
@@ -41,10 +43,7 @@ pub(super) struct View {
     pub hw: u8,
     /// Each record in the log, as `(record number, leader epoch)`.
     pub log: Box<[(u8, u8)]>,
-    /// The first [`View::PREFIX_LEN`] records, so that two logs can be compared in one operation.
-    /// Each takes a byte, from the lowest up, with its number above its epoch: m1 in epoch 0 and
-    /// then m2 in epoch 3 give `0x23_10`. [`Bounds`] keeps both values below 16.
-    pub prefix: u64,
+    prefix: LogPrefix,
     /// Whether leader epochs never go back along the log.
     pub ascending: bool,
     /// A bit mask of the records that the log contains, by record number.
@@ -58,9 +57,6 @@ pub(super) struct View {
 }
 
 impl View {
-    /// The number of records that fit in [`View::prefix`], which is enough for most logs.
-    const PREFIX_LEN: usize = 8;
-
     pub fn leo(&self) -> u8 {
         self.log.len() as u8
     }
@@ -68,12 +64,35 @@ impl View {
     /// Whether both logs match at every offset below `end` that both have.
     pub fn agrees(&self, other: &View, end: u8) -> bool {
         let end = usize::from(end).min(self.log.len()).min(other.log.len());
-        if end > View::PREFIX_LEN {
+        if end > LogPrefix::LEN {
             return self.log[..end] == other.log[..end];
         }
-        // Records are packed from the low bits up, so the trailing zeros measure the common prefix.
-        let difference = (self.prefix ^ other.prefix).trailing_zeros() as usize;
-        difference >= end * 8
+        self.prefix.common_length(other.prefix) >= end
+    }
+}
+
+/// The first records of a log in one word, so that two logs are compared in one operation.
+///
+/// Each record takes a byte, from the lowest up, with its number above its epoch: m1 in epoch 0 and
+/// then m2 in epoch 3 give `0x23_10`. [`Bounds`] keeps both values below 16.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+struct LogPrefix(u64);
+
+impl LogPrefix {
+    /// The number of records that fit, which is enough for most logs.
+    const LEN: usize = 8;
+
+    fn of(log: &[(u8, u8)]) -> LogPrefix {
+        let mut bytes = [0; LogPrefix::LEN];
+        for (byte, (number, epoch)) in bytes.iter_mut().zip(log) {
+            *byte = (number & 15) << 4 | epoch & 15;
+        }
+        LogPrefix(u64::from_le_bytes(bytes))
+    }
+
+    /// The number of leading records that are equal.
+    fn common_length(self, other: LogPrefix) -> usize {
+        (self.0 ^ other.0).trailing_zeros() as usize / 8
     }
 }
 
@@ -139,8 +158,8 @@ pub(super) struct Effect {
 /// One outcome of a controller action. An election has one for each possible winner.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Decision {
-    /// The broker's new state. It is unused, and 0, if only the controller takes part.
-    pub broker: BrokerStateId,
+    /// The broker's new state, unless only the controller takes part.
+    pub broker: Option<BrokerStateId>,
     pub controller: ControllerStateId,
     /// Whether the controller changed the partition's metadata, which bumps the partition epoch.
     pub wrote: bool,
@@ -166,9 +185,9 @@ pub(super) struct World {
     controller_views: Vec<ControllerView>,
     /// The log prefixes that were visible to consumers, as record numbers. Id 0 is the empty one.
     pub sequences: Interner<Vec<u8>>,
-    /// The cached results of replica events: the effect on the broker, and the new state id of the
-    /// follower or the controller if one takes part. `None` caches an event without a result.
-    pub memo: Table<Option<(Effect, u32)>>,
+    /// The cached results of replica events: the effect on the broker, and the new state of any peer.
+    /// `None` caches an event without a result.
+    pub memo: Table<Option<(Effect, PeerStateId)>>,
     /// The outcomes of all controller events so far. The spans in `decided` point into it.
     pub decisions: Vec<Decision>,
     /// The cached results of controller events.
@@ -308,13 +327,6 @@ impl World {
         let records = log.iter().fold(0, |mask, (number, _)| {
             mask | super::outbox::bit(u32::from(*number))
         });
-        let prefix = log
-            .iter()
-            .take(View::PREFIX_LEN)
-            .rev()
-            .fold(0, |word, (number, epoch)| {
-                word << 8 | u64::from(number & 15) << 4 | u64::from(epoch & 15)
-            });
 
         let mut view = View {
             up: broker.is_up(),
@@ -324,8 +336,8 @@ impl World {
             epoch_start: 0,
             hw: offset_byte(broker.hw().min(broker.leo())),
             ascending: log.windows(2).all(|pair| pair[0].1 <= pair[1].1),
+            prefix: LogPrefix::of(&log),
             log,
-            prefix,
             records,
             committed_isr: 0,
             maximal_isr: 0,
