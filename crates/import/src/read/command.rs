@@ -125,7 +125,7 @@ fn apply_docker_run_image(
     parsed: &mut ParsedInput,
 ) {
     context.software = software;
-    context.prefix = Some("env".into());
+    context.key_root.prefix = Some("env".into());
 
     let Some(software) = software else { return };
     parsed.add_software(software);

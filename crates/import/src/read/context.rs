@@ -19,13 +19,7 @@ pub struct Context {
     /// The software that the current text configures, or `None` if it is unknown. Each file starts
     /// as Kafka's own config.
     pub software: Option<&'static Software>,
-    /// The number of leading bytes of a key's dotted path that lie outside the config of
-    /// `software`, such as `services.kafka` in a Compose file's `services.kafka.environment`.
-    pub root: usize,
-    /// The path at which the current text is embedded in the config of `software`: `extra.config`
-    /// for a chart's `extraConfig` string, or `env` for the variables of a `docker run`. `None` if
-    /// the text is read as a config file of its own.
-    pub prefix: Option<Rc<str>>,
+    pub key_root: KeyRoot,
     /// Whether this text is a string inside a document.
     pub embedded: bool,
     /// The applications and frameworks, such as Quarkus, that the source file may configure. See
@@ -40,14 +34,27 @@ pub struct Context {
     pub log_variables: &'static [(&'static str, LogSetting)],
 }
 
+/// Turns a key's dotted path in the current text into its path in the software's config.
+///
+/// | Text | Path in the text | `skipped` | `prefix` | Path in the config |
+/// |---|---|---|---|---|
+/// | A Compose file | `services.kafka.environment` | 14 | | `environment` |
+/// | A chart's `extraConfig` string | `acks` | 0 | `extra.config` | `extra.config.acks` |
+#[derive(Clone, Default)]
+pub struct KeyRoot {
+    /// The number of the path's leading bytes that lie outside the config.
+    pub skipped: usize,
+    /// Where the text is embedded in the config. `None` if it is a config file of its own.
+    pub prefix: Option<Rc<str>>,
+}
+
 impl Context {
     pub fn new(source: &str) -> Context {
         Context {
             format: Format::Properties,
             layer: Layer::default(),
             software: Some(&KAFKA),
-            root: 0,
-            prefix: None,
+            key_root: KeyRoot::default(),
             embedded: false,
             broker_section: None,
             strimzi_timeouts: KeyUsage::Unknown,
@@ -65,11 +72,9 @@ impl Context {
 
     /// Makes a dotted document path relative to the config of `software`.
     pub fn key_path_from_root(&self, path: &str) -> String {
-        let own = path.get(self.root..).unwrap_or_default();
-        join_dotted(
-            self.prefix.as_deref().unwrap_or_default(),
-            own.trim_matches('.'),
-        )
+        let KeyRoot { skipped, prefix } = &self.key_root;
+        let own = path.get(*skipped..).unwrap_or_default();
+        join_dotted(prefix.as_deref().unwrap_or_default(), own.trim_matches('.'))
     }
 
     /// The dotted path of the map or string that holds `key`, relative to the config of `software`.

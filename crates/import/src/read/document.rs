@@ -1,7 +1,7 @@
 //! Walks a YAML, JSON or HCL document, and gives each setting the topic, container or profile that
 //! encloses it.
 
-use super::context::Context;
+use super::context::{Context, KeyRoot};
 use super::deployment::Deployment;
 use super::fields::topic_name;
 use super::identify::{SoftwareMatch, identify_software, is_kafka_helm_values};
@@ -262,16 +262,16 @@ impl<'a> Visitor<'a> {
         if let Some(profile) = self.key(0).strip_prefix('%') {
             context.layer.profile = Some(profile.into());
             if self.keys.len() == 1 {
-                context.root = self.path.len();
+                context.key_root.skipped = self.path.len();
             }
         }
 
-        if context.is_software(&KAFKA) && context.prefix.is_none() {
+        if context.is_software(&KAFKA) && context.key_root.prefix.is_none() {
             match identify_software(&self.keys, node) {
                 SoftwareMatch::Inherited => {}
                 SoftwareMatch::Known(software) => {
                     context.software = Some(software);
-                    context.root = self.path.len();
+                    context.key_root.skipped = self.path.len();
                     return Some(software);
                 }
                 SoftwareMatch::Unknown => context.software = None,
@@ -407,8 +407,10 @@ impl<'a> Visitor<'a> {
     fn visit_embedded_text(&mut self, text: &str, line: usize, outer: &Context) {
         let mut context = Context {
             embedded: true,
-            root: 0,
-            prefix: Some(outer.key_path_from_root(&self.path).into()),
+            key_root: KeyRoot {
+                skipped: 0,
+                prefix: Some(outer.key_path_from_root(&self.path).into()),
+            },
             ..outer.clone()
         };
 
@@ -426,7 +428,7 @@ impl<'a> Visitor<'a> {
                 is_data && self.key(0).ends_with("server.properties");
             if is_data || (outer.is_software(&KAFKA) && parent.is_empty()) {
                 context.software = Some(&KAFKA);
-                context.prefix = None;
+                context.key_root.prefix = None;
             }
         }
 

@@ -166,7 +166,7 @@ fn read_log_directory(pair: &Pair, parsed: &mut ParsedInput) {
     let Pair {
         key, at, context, ..
     } = *pair;
-    if context.is_software(&KAFKA) && context.prefix.is_none() {
+    if context.is_software(&KAFKA) && context.key_root.prefix.is_none() {
         let keys = parsed.storage.config_keys.entry(context.layer.section);
         keys.or_default().push(ConfigKey {
             at,

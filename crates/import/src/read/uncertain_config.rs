@@ -79,7 +79,7 @@ pub fn find<'a>(
         return Some((value, UncertainConfig::CompetingKeys));
     }
 
-    let is_root = path.len() == context.root && context.prefix.is_none();
+    let is_root = path.len() == context.key_root.skipped && context.key_root.prefix.is_none();
     if !is_root {
         return None;
     }
