@@ -46,7 +46,7 @@ pub(super) fn arguments(
                     .map_or(("", end), |next| (next.text, next.mark));
                 (param, read_value(param, text, mark)?, mark)
             }
-            None => read_argument(verb, token, &mut positions)?,
+            None => read_argument(verb, token, tokens.clone().next(), &mut positions)?,
         };
         if form.get(param.name).is_some() {
             return Err(token.mark.error(token.text, Expected::Once));
@@ -69,6 +69,7 @@ pub(super) fn arguments(
 fn read_argument(
     verb: &'static Verb,
     token: &Token<'_>,
+    next: Option<&Token<'_>>,
     positions: &mut impl Iterator<Item = &'static Param>,
 ) -> Result<(&'static Param, Value, Mark), ScriptError> {
     let is_flag = |p: &&Param| {
@@ -85,7 +86,7 @@ fn read_argument(
         }
         None => (positions.next(), token.mark),
     };
-    let param = param.ok_or_else(|| unknown_option(verb, token))?;
+    let param = param.ok_or_else(|| unknown_option(verb, token, next))?;
     Ok((param, read_value(param, &token.value, mark)?, mark))
 }
 
@@ -103,7 +104,7 @@ fn missing_argument(param: &Param) -> Expected {
     }
 }
 
-fn unknown_option(verb: &Verb, token: &Token<'_>) -> ScriptError {
+fn unknown_option(verb: &Verb, token: &Token<'_>, next: Option<&Token<'_>>) -> ScriptError {
     let word = token.key.unwrap_or(token.text);
     // With `SettingName`, the message says that the setting exists but is not modelled.
     if verb.word == "config" && unmodelled::find(word).is_some() {
@@ -111,20 +112,26 @@ fn unknown_option(verb: &Verb, token: &Token<'_>) -> ScriptError {
     }
 
     let mut error = token.mark.error(token.text, option_words(verb));
-    error.instead = suggest_option(verb, word, token);
+    // In `hw 5`, the next word is the value.
+    let value = match token.key {
+        Some(_) => Some(&*token.value),
+        None => next.filter(|it| it.key.is_none()).map(|it| it.text),
+    };
+    error.instead = suggest_option(verb, word, value);
     error
 }
 
-fn suggest_option(verb: &Verb, word: &str, token: &Token<'_>) -> Option<String> {
+fn suggest_option(verb: &Verb, word: &str, value: Option<&str>) -> Option<String> {
     // Posts give a log by its end offset, but a script lists its records by epoch.
     if verb.word == "broker" && word.eq_ignore_ascii_case("leo") {
-        let records: u64 = token.value.parse().ok()?;
+        let records: u64 = value?.parse().ok()?;
         return Some(format!("log=0:{records}"));
     }
 
     let name = nearest(word, verb.params.iter().map(|p| p.name))?;
-    Some(match token.key {
-        Some(_) => format!("{name}={}", token.value),
-        None => name.to_owned(),
-    })
+    let param = verb.params.iter().find(|p| p.name == name)?;
+    if param.kind == Kind::Flag || param.syntax == Syntax::Keyword {
+        return Some(name.to_owned());
+    }
+    Some(format!("{name}={}", value.unwrap_or("…")))
 }

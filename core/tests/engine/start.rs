@@ -111,6 +111,7 @@ fn only_an_isr_member_that_agrees_with_the_leader_skips_its_truncation_to_the_hw
 fn an_error_suggests_the_form_that_a_post_meant() {
     for (script, instead) in [
         ("start leader=1\nbroker 1 leo=9", Some("log=0:9")),
+        ("start leader=1\nbroker 1 log=0:5 hw 5", Some("hw=5")),
         ("start leader=1\nbroker 1 LEO = 9", Some("log=0:9")),
         ("start leader=1\nbroker 1 leo=many", None),
         (
