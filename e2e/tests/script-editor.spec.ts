@@ -74,6 +74,15 @@ test("a JSON scenario that is pasted into the editor opens", async ({ page, cont
   await expect(editor(page)).toHaveAttribute("aria-invalid", "false");
 });
 
+test("the editor inserts pasted settings, which elsewhere open My cluster", async ({ page, context }) => {
+  await context.grantPermissions(["clipboard-read", "clipboard-write"]);
+  await openEditor(page);
+  await editor(page).fill("produce\n");
+  await page.evaluate(() => navigator.clipboard.writeText("acks=all\nlinger.ms=5\n"));
+  await editor(page).press("ControlOrMeta+v");
+  await expect(editor(page)).toHaveValue("produce\nacks=all\nlinger.ms=5\n");
+});
+
 test("Ctrl+Z in the editor is the lab's Undo", async ({ page }) => {
   await openEditor(page);
   const original = await editor(page).inputValue();

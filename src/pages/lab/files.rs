@@ -98,10 +98,9 @@ pub fn load_recordings(page: Page) {
 }
 
 /// Opens pasted or dropped Kafka tool output or config text on the "My cluster" page, and returns
-/// whether it did. An `<input>`, such as the search field, keeps its normal paste and drop.
+/// whether it did. A text field, such as the script editor, keeps its normal paste and drop.
 fn redirect_if_kafka_text(page: Page, event: &web_sys::Event, text: &str) -> bool {
-    let is_input = event_target::<web_sys::Node>(event).node_name() == "INPUT";
-    let accepted = !is_input && open_if_kafka_text(page, text);
+    let accepted = !is_typing(event) && open_if_kafka_text(page, text);
     if accepted {
         event.prevent_default();
     }
