@@ -122,6 +122,7 @@ for (const viewport of [
     await button(page, "Skip to the result").click();
     const reason = page.locator(".challenge-report");
     await expect(reason).toContainText(/Failed: “Every write is acknowledged”\..*Broker 1 crashed.*before action 1/);
+    await expect(page.getByText(/^Your turn/)).toHaveCount(0);
     await expect(reason).toBeInViewport({ ratio: 0.99 });
     await button(page, "Undo").click();
     await expect(reason).not.toContainText("Failed");
@@ -248,6 +249,7 @@ test("the reader causes the event, and the explanation arrives with its outcome 
   await button(page, "Send m3").click();
   await expect(status(page)).toHaveText("Choose an answer first.");
   await radio(page, "LEO 3").check();
+  await expect(status(page)).toBeEmpty();
   await button(page, "Send m3").click();
   await expect(status(page)).toHaveText("Watch what happens…");
   await expect(explanation(page)).toHaveCount(0);

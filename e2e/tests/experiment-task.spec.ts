@@ -8,7 +8,7 @@ const SPEED = 8;
 const MISSED = "As it stands, this run does not reach the goal. Reset and try again";
 
 const experiment = (page: Page) => page.getByRole("region", { name: /^Experiment/ });
-const task = (page: Page) => experiment(page).getByRole("status").filter({ hasText: /^(Still to do|As it stands|This was a demonstration|The experiment is done)/ });
+const task = (page: Page) => experiment(page).getByRole("status").filter({ hasText: /^(Still to do|As it stands|This is a demonstration|The experiment is done|You have done)/ });
 
 async function scrollToExperiment(page: Page): Promise<Locator> {
   const section = experiment(page);
@@ -88,6 +88,7 @@ test("Show me opens the result but is not saved, and the learner's own run after
   };
   await start(page, "first-ten-minutes");
   await button(experiment(page), "Show me").click();
+  await expect(task(page)).toHaveText("This is a demonstration, so it does not count.");
   await playToEnd();
   await expect(task(page)).toContainText("does not count");
   await expect(experiment(page).getByText("The amber gap in the dots is an outage.")).toBeInViewport();
@@ -105,8 +106,8 @@ test("a finished experiment stays finished after a reload, also if a later attem
     await page.reload();
     await ready(page);
     const section = await scrollToExperiment(page);
-    await expect(task(page)).toContainText("The experiment is done.");
-    await expect(section.getByText("The amber gap in the dots is an outage.")).toBeVisible();
+    await expect(task(page)).toHaveText("You have done this experiment before.");
+    await expect(section.getByText("The amber gap in the dots is an outage.")).toBeHidden();
   };
   await start(page, "first-ten-minutes");
   await press(page, clock, "Crash", 1);

@@ -5,6 +5,7 @@ import { expect, open, ready, test } from "../helpers/page";
 import { continueButton, expectSentenceOnScreen, settle, submitButton } from "../helpers/walkthrough";
 
 const FIRST = "lessons/en/first-ten-minutes/";
+const FIRST_QUESTION = 4;
 /** A question with several choices, none of which is right. */
 const NONE = "lessons/en/eligible-leader-replicas/?step=2";
 const PHONE = { width: 390, height: 664 };
@@ -52,21 +53,23 @@ test.describe("with reduced motion", () => {
     await steps(page).nth(6).click();
     await expectLinkToOpen(7);
 
-    // A finished lesson, and one whose progress is damaged, start over.
+    // After a jump to the last step, and once every step was opened, it opens the first thing that is left.
+    await steps(page).last().click();
+    await expectLinkToOpen(2);
     for (const link of await steps(page).all()) await link.click();
-    await expectLinkToOpen(1);
+    await expectLinkToOpen(FIRST_QUESTION);
     await page.evaluate(() => localStorage.setItem("highwater.lessons", "{"));
     await expectLinkToOpen(1);
   });
 
-  test("a lesson whose steps were only opened is not called done, and its card says what is left", async ({ page }) => {
+  test("a lesson whose steps were only opened has its tick, and its card opens what is left", async ({ page }) => {
     await open(page, FIRST);
     for (const link of await steps(page).all()) await link.click();
     await open(page, "lessons/en/");
 
     const card = page.getByRole("listitem").filter({ hasText: "Kafka replication in ten minutes" }).last();
-    await expect(card).toContainText("Left to try: 4 questions and the experiment");
-    await expect(card).not.toContainText("Done");
+    await expect(card).toContainText("✓ Done Left to try: 4 questions and the experiment");
+    await expect(card.getByRole("link")).toHaveAttribute("href", `first-ten-minutes/?step=${FIRST_QUESTION}`);
   });
 
   for (const slug of ["first-ten-minutes", "interview", "no-quorum-no-election"]) {

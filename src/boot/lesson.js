@@ -6,23 +6,12 @@
   // An engine without this property reports unscaled rectangles under CSS `zoom`, which misplaces the playhead and the tooltips.
   root.toggleAttribute("data-zoom", "currentCSSZoom" in root);
 
-  /**
-   * The query of the step that was opened last, unless the lesson is finished. `crates/lessons/src/progress.rs` has the format.
-   * @param {string} slug
-   * @returns {string}
-   */
-  function resumeQuery(slug) {
-    try {
-      const { seen, done } = JSON.parse(localStorage.getItem("highwater.lessons") ?? "")[slug];
-      return done !== true && seen.at(-1) > 1 ? `?step=${seen.at(-1)}` : "";
-    } catch {
-      return ""; // The lesson is not started, or storage is blocked.
-    }
-  }
-
-  // This runs before the first paint, so that the first step never flashes.
-  if (location.search === "?resume") {
-    history.replaceState(history.state, "", location.pathname + resumeQuery(root.dataset.page.slice("lessons/".length)) + location.hash);
+  // The app chooses the step at which a started lesson resumes. Until then, the first one must not flash.
+  try {
+    const isStarted = localStorage.getItem("highwater.lessons")?.includes(`"${root.dataset.page.slice("lessons/".length)}"`);
+    root.toggleAttribute("data-resuming", location.search === "?resume" && isStarted === true);
+  } catch {
+    // Storage is blocked, so the lesson starts at its first step.
   }
 
   if (!document.adoptedStyleSheets) return;

@@ -126,6 +126,11 @@ pub fn Question(
         status: NodeRef::new(),
         is_playing_outcome,
     };
+    Effect::watch(
+        move || picks.track(),
+        move |_, _, _| form.incomplete.set(false),
+        false,
+    );
     if let Some(submit) = submit {
         Effect::watch(move || submit.track(), move |_, _, _| form.submit(), false);
     }

@@ -202,18 +202,25 @@ impl Progress {
         Some((entry, self.place(entry).unwrap_or(1)))
     }
 
-    /// The step at which a lesson resumes, if it is started and unfinished. After a jump to the last
-    /// step, that is the first one that the reader passed over.
+    /// The step at which a started lesson resumes: the latest one, or else the first thing that is
+    /// left. That is a step that the reader passed over, an unanswered question, or the experiment.
     pub fn place(&self, entry: &Entry) -> Option<usize> {
-        if self.is_done(&entry.slug) {
-            return None;
+        let slug = &entry.slug;
+        if !self.is_done(slug) {
+            let latest = self.seen(slug).pop()?;
+            return if (1..entry.steps).contains(&latest) {
+                Some(latest)
+            } else {
+                self.first_unopened(entry)
+            };
         }
-        let latest = self.seen(&entry.slug).pop()?;
-        if (1..entry.steps).contains(&latest) {
-            Some(latest)
-        } else {
-            self.first_unopened(entry)
-        }
+
+        let mut questions = entry.questions.iter();
+        let question = questions.find(|it| self.grade(slug, it) == Grade::Unanswered);
+        let experiment = entry.has_experiment && !self.is_experiment_done(slug);
+        question
+            .map(|it| it.step)
+            .or(experiment.then_some(entry.steps))
     }
 
     fn first_unopened(&self, entry: &Entry) -> Option<usize> {

@@ -68,7 +68,7 @@ pub fn ChallengePage(challenge: Challenge) -> impl IntoView {
             Some(say!(text, ChallengeDecided, name = name))
         }
         _ if !game.is_at_end_of_move() => None,
-        _ if solved.get() => Some(String::new()),
+        _ if solved.get() || game.has_failed() => Some(String::new()),
         _ => Some(say!(text, ChallengeYourTurn)),
     });
 

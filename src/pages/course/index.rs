@@ -127,7 +127,7 @@ fn Card(entry: Entry) -> impl IntoView {
     }
 }
 
-/// The link to a lesson or challenge. A started lesson opens where the reader left it.
+/// The link to a lesson or challenge. A started lesson opens at its place.
 #[component]
 fn EntryLink(entry: Entry) -> impl IntoView {
     let progress = use_progress();
@@ -153,7 +153,7 @@ fn ProgressBadge(entry: Entry) -> impl IntoView {
     let progress = use_progress();
     let done = view! { <DoneBadge entry=entry.clone() /> };
     let place = move || {
-        let n = progress.with(|progress| progress.place(&entry))?;
+        let n = progress.with(|it| it.place(&entry).filter(|_| !it.is_done(&entry.slug)))?;
         Some(view! { <b class="course-place">{say!(text, CoursePlace, n, all = entry.steps)}</b> })
     };
     view! { {place}{done} }
@@ -167,7 +167,7 @@ fn RecapLink(scope: RecapScope) -> impl IntoView {
 }
 
 /// Shows the score and what is left, once every step of a lesson was opened or a challenge is
-/// solved. The check mark waits until every question is answered.
+/// solved.
 #[component]
 pub fn DoneBadge(entry: Entry) -> impl IntoView {
     let text = use_text();
@@ -180,14 +180,10 @@ pub fn DoneBadge(entry: Entry) -> impl IntoView {
 
         let n = progress.score(&entry);
         let all = entry.questions.len();
-        let unanswered = progress.unanswered(&entry);
-        let done = (unanswered == 0).then(|| format!("✓ {}", say!(text, CourseDone)));
-        let score = (unanswered < all).then(|| say!(text, CourseScore, n, all));
-        let result = done
-            .into_iter()
-            .chain(score)
-            .collect::<Vec<_>>()
-            .join(" · ");
+        let mut result = format!("✓ {}", say!(text, CourseDone));
+        if progress.unanswered(&entry) < all {
+            result += &format!(" · {}", say!(text, CourseScore, n, all));
+        }
 
         let left = progress.left_to_try(&entry, text);
         Some(view! {

@@ -50,17 +50,23 @@ fn a_lesson_whose_steps_were_only_opened_says_what_is_left() {
         left(&progress).unwrap(),
         "Left to try: 4 questions and the experiment"
     );
+    assert_eq!(progress.place(entry), Some(entry.questions[0].step));
 
-    progress.finish_experiment(FIRST);
     let (last, earlier) = entry.questions.split_last().unwrap();
     for solution in earlier {
         progress.respond(FIRST, solution.step, Some(&Response::Picked(vec![0])));
     }
     progress.respond(FIRST, last.step, Some(&Response::Revealed));
-    assert_eq!(left(&progress).unwrap(), "Left to try: 1 question");
+    assert_eq!(
+        left(&progress).unwrap(),
+        "Left to try: 1 question and the experiment"
+    );
+    assert_eq!(progress.place(entry), Some(last.step));
 
     progress.respond(FIRST, last.step, Some(&Response::Picked(vec![0])));
-    assert_eq!(left(&progress), None);
+    assert_eq!(progress.place(entry), Some(entry.steps));
+    progress.finish_experiment(FIRST);
+    assert_eq!((left(&progress), progress.place(entry)), (None, None));
 }
 
 #[test]
@@ -92,9 +98,6 @@ fn a_started_lesson_keeps_its_place_when_a_link_opens_it_without_a_step() {
     progress.open(entry);
     assert_eq!(progress.place(entry), Some(4));
     assert_eq!(resume(&progress), (FIRST.to_owned(), 4));
-
-    (5..=entry.steps).for_each(|step| progress.visit(entry, step));
-    assert_eq!(progress.place(entry), None);
 }
 
 #[test]
@@ -120,8 +123,8 @@ fn a_finished_experiment_adds_one_field_to_the_progress_of_every_release() {
                 is_saved,
                 "{file:?}"
             );
-            let place = progress.place(&entry);
             progress.finish_experiment(&entry.slug);
+            let place = progress.place(&entry);
             expected[&entry.slug]["experiment"] = true.into();
 
             let reopened = Progress::read(&progress.to_json());

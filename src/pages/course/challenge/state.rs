@@ -117,6 +117,12 @@ impl Game {
         self.goals.read().iter().all(Option::is_none)
     }
 
+    /// Whether no further move can meet every goal. Reactive.
+    pub fn has_failed(self) -> bool {
+        let goals = self.goals.read();
+        goals.iter().flatten().any(|it| it.failed) || (self.is_out_of_moves() && !self.is_solved())
+    }
+
     /// Whether the attempt is the learner's own. Reactive.
     pub fn counts(self) -> bool {
         !self.attempt.read().is_shown

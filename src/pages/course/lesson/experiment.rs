@@ -39,6 +39,7 @@ pub fn ExperimentSection(
     } = experiment;
     let task = Task::new(slug, setup, goals);
     let is_done = task.is_done;
+    let shows_result = Memo::new(move |_| task.shows_result());
     reveal_next_part(task);
 
     // The simulation waits until the reader gets here, so that it does not delay the last step.
@@ -71,10 +72,12 @@ pub fn ExperimentSection(
         <section class="experiment" aria-labelledby=HEADING_ID>
             <h2 id=HEADING_ID tabindex="-1">{inline(&heading)}</h2>
             {body}
-            <div class="experiment-result" class:experiment-done=is_done>
-                <Fold label=say!(use_text(), ExperimentResult) needs_app=false open=is_done>
+            <div class="experiment-result" class:experiment-done=shows_result>
+                <Fold label=say!(use_text(), ExperimentResult) needs_app=false open=shows_result>
                     <Prose html=result_html.clone() />
-                    <p class="quiet">{say!(use_text(), ExperimentResultNote)}</p>
+                    <p class="quiet" hidden=move || !task.shows_own_result()>
+                        {say!(use_text(), ExperimentResultNote)}
+                    </p>
                 </Fold>
             </div>
             <div class="lesson-buttons experiment-next">

@@ -22,8 +22,16 @@ pub struct Navigator {
 impl Navigator {
     pub fn new(lesson: Lesson) -> Navigator {
         let text = use_text();
-        let lesson = StoredValue::new(lesson);
+        let progress = use_progress();
+        if root::query() == "?resume" {
+            let url = match untrack(|| progress.with(|it| it.place(&lesson.entry))) {
+                Some(step @ 2..) => format!("?step={step}"),
+                _ => location().pathname().unwrap_or_default(),
+            };
+            history::write(None, Some(&url), false);
+        }
 
+        let lesson = StoredValue::new(lesson);
         let read = move || {
             let hash = IS_IN_BROWSER.then(history::fragment).unwrap_or_default();
             Address::read(&root::query(), &hash, &lesson.read_value().steps, text)
@@ -41,7 +49,7 @@ impl Navigator {
         let navigator = Navigator {
             lesson,
             address,
-            progress: use_progress(),
+            progress,
         };
         // The back button can restore this page after another lesson has become the current one.
         on_window(ev::pageshow, move |_| navigator.record_visit());

@@ -92,6 +92,16 @@ impl Task {
         self.is_off_path.set(is_off_path);
     }
 
+    /// Whether the picture shows the task's result. That of an earlier visit is gone. Reactive.
+    pub fn shows_result(self) -> bool {
+        self.stage.get() == Stage::Done
+    }
+
+    /// Whether the result is that of the reader's own clicks. Reactive.
+    pub fn shows_own_result(self) -> bool {
+        self.shows_result() && !self.progress.get().is_shown
+    }
+
     /// Replaces the run of `lab` with the solution's, which does not count as doing the task.
     pub fn show_solution(self, lab: Lab) {
         self.progress.set(TaskProgress {
@@ -134,13 +144,22 @@ pub fn TaskStatus(task: Task) -> impl IntoView {
                 Some(done(say!(text, ExperimentShown)).into_any())
             }
             (Stage::Done, _) => Some(done(say!(text, ExperimentDone)).into_any()),
-            _ if task.is_restored.get() => Some(done(say!(text, ExperimentDone)).into_any()),
+            (Stage::Flipping, Some(goal)) if progress.is_shown => {
+                let next = say!(text, ExperimentShownNext, name = *goal);
+                Some(view! { {say!(text, ExperimentShown)}" "{inline(&next)} }.into_any())
+            }
+            (Stage::Clicking, _) if progress.is_shown => {
+                Some(say!(text, ExperimentShown).into_any())
+            }
+            _ if task.is_restored.get() => Some(say!(text, ExperimentDoneEarlier).into_any()),
             _ if task.is_off_path.get() => Some(missed().into_any()),
             (_, Some(goal)) => Some(inline(&say!(text, ExperimentToDo, name = *goal)).into_any()),
             (Stage::Flipping, None) => {
                 let toggles = &task.setup.read_value().toggles;
                 let names = toggles.iter().map(|it| it.label(text)).collect();
-                Some(say!(text, ExperimentFlip, setting = either(text, names)).into_any())
+                let flip = say!(text, ExperimentFlip, setting = either(text, names));
+                let notice = progress.is_shown.then(|| say!(text, ExperimentShown) + " ");
+                Some(view! { {notice}{flip} }.into_any())
             }
             (Stage::Clicking, None) if goals.is_empty() => None,
             (Stage::Clicking, None) => Some(say!(text, QuestionPlaying).into_any()),
