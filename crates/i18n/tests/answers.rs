@@ -328,7 +328,7 @@ fn a_loss_without_an_election_blames_none() {
     assert_answer(
         wiped,
         "",
-        "m1 lost … Leader 1 loses its disk … No broker that can be elected has m1",
+        "m1 lost … Leader 1 loses its disk … Every copy of m1 is on a broker that cannot be elected",
     );
     let reused = "then produce producer=x seq=0 / then produce producer=x seq=0";
     assert_answer(reused, "", "m2 lost … as a retry without an append");

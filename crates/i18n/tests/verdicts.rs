@@ -263,7 +263,7 @@ fn an_aborted_record_has_not_survived() {
 fn a_power_loss_is_named_as_the_cause() {
     assert_verdict(
         "set replication.factor=1 / then produce / then power-loss 1 keep=0 / then start 1",
-        "lost: m1 … loses power. No broker has m1 any more",
+        "lost: m1 … loses power. Every copy of m1 is gone",
     );
 }
 

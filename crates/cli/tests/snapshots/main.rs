@@ -195,7 +195,10 @@ fn reported_incidents_keep_their_corrections() {
         ),
         (
             "acks0-loss-early-and-unexplained",
-            &["2 s  Broker 2 stalls", "can be elected has 11 records"],
+            &[
+                "2 s  Broker 2 stalls",
+                "Every copy of 11 records is on a broker",
+            ],
         ),
     ] {
         let file = format!("crates/cli/tests/snapshots/reports/{name}.hw");

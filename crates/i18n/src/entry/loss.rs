@@ -24,7 +24,10 @@ pub fn clauses(text: &Text, effect: &EntryEffect, has_traffic: bool) -> Vec<Stri
         }
         _ => {
             let passed_over = loss.passed_over.as_ref().map(|(exclusion, records)| {
-                let what = if has_traffic && loss.count() > 1 {
+                let is_counted = has_traffic && loss.count() > 1;
+                let what = if is_counted && records.len() as u64 == loss.count() {
+                    say!(text, LossAllOfThem)
+                } else if is_counted {
                     say!(text, LossSomeOfThem, n = records.len())
                 } else {
                     Arg::RecordList(records).write(text)

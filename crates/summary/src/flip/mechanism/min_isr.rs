@@ -41,7 +41,8 @@ fn explain_loss(pair: Pair<'_>, sizes: &Range<usize>) -> Option<Mechanism> {
     };
 
     let extra = pair.extra_losses();
-    let size = extra.iter().find_map(|record| size_at_commit(record))?;
+    // A larger size would also have been enough under a minimum between the two.
+    let size = extra.iter().filter_map(|it| size_at_commit(it)).min()?;
     (pair.strict.settings().acks == Acks::All && most(&extra, |it| size_at_commit(it).is_some()))
         .then_some(Mechanism::TooFewToAck(size))
 }
