@@ -32,6 +32,9 @@ const MAX_COLUMNS_FOR_EPOCHS: usize = 10;
 /// The limit on their total width. More slots would not fit a post.
 const MAX_SLOTS_FOR_EPOCHS: u64 = 16;
 
+/// A range that is this many times as long as another of at least this many offsets is a slot wider.
+const MUCH_LONGER: u64 = 10;
+
 /// The number of characters of an offset that fit one slot.
 const CHARACTERS_PER_SLOT: usize = 4;
 /// A range that ends by this offset fits one line of one slot, as in "10–36".
@@ -51,7 +54,7 @@ pub(super) fn format_offsets(offsets: &Range<Offset>) -> String {
     }
 }
 
-/// The width of a column that holds records.
+/// The width that a column's offsets need.
 fn slots(offsets: &Range<Offset>) -> usize {
     if offsets.end <= MAX_ONE_LINE_END {
         return 1;
@@ -299,17 +302,26 @@ fn column_bounds(logs: &[(LogMarks<'_>, Vec<Batch>)], wanted: u64) -> Set<Offset
     bounds
 }
 
-/// The columns between `bounds`, each with its width in slots.
+/// The columns between `bounds`, each with its width in slots. A longer range is never narrower.
 fn with_slots(bounds: &Set<Offset>) -> Vec<(Range<Offset>, usize)> {
-    let ranges = bounds.iter().zip(bounds.iter().skip(1));
-    let mut columns: Vec<_> = ranges
-        .map(|(from, to)| (*from..*to, slots(&(*from..*to))))
-        .collect();
+    let ends = bounds.iter().zip(bounds.iter().skip(1));
+    let ranges: Vec<Range<Offset>> = ends.map(|(from, to)| *from..*to).collect();
     // The last column is empty, and the LEO beside the log gives its offset.
-    if let Some((_, slots)) = columns.last_mut() {
-        *slots = 1;
-    }
-    columns
+    let Some((last, filled)) = ranges.split_last() else {
+        return Vec::new();
+    };
+
+    let count = |range: &Range<Offset>| range.end.since(range.start);
+    let needs: Vec<(u64, usize)> = filled.iter().map(|it| (count(it), slots(it))).collect();
+    let width = |own: u64| {
+        let no_longer = needs.iter().filter(|(other, _)| *other <= own);
+        let widths = no_longer.map(|&(other, slots)| {
+            slots + usize::from(other >= MUCH_LONGER && own / other >= MUCH_LONGER)
+        });
+        widths.max().unwrap_or(1)
+    };
+    let columns = filled.iter().map(|it| (it.clone(), width(count(it))));
+    columns.chain([(last.clone(), 1)]).collect()
 }
 
 /// Adds `offsets` to the column boundaries, in order, until the next would take more than `limit`

@@ -31,17 +31,27 @@ fn long_offsets_get_wide_ranges_instead_of_single_cells() {
     let start = Instant::default();
     assert_eq!(
         cells(&run(TRUNCATE_10042), start, 1),
-        ["0–10041 ×2", "10042–10986 ×2"]
+        ["0–10041 ×3", "10042–10986 ×2"]
     );
     assert_eq!(
         cells(&run(TEN_DIGITS), start, 0),
-        ["0–1239742849 ×3", "1239742850–1239742899 ×3"]
+        ["0–1239742849 ×4", "1239742850–1239742899 ×3"]
     );
 
     let sent = run("set rf=1\nstart leader=1\nbroker 1 log=0:10042 hw=10042\nthen produce 2");
     assert_eq!(
         cells(&sent, sent.end(), 0),
         ["0–10041 ×2", "m1 10042 ×2", "m2 10043 ×2"]
+    );
+}
+
+#[test]
+fn a_longer_range_is_never_narrower_and_a_much_longer_one_is_wider() {
+    let logs = "start leader=1 isr=1,2,3\nbroker 1 log=0:1200 hw=800\n\
+        broker 2 log=0:1150 hw=800\nbroker 3 log=0:800 hw=800";
+    assert_eq!(
+        cells(&run(logs), Instant::default(), 0),
+        ["0–799 ×3", "800–1149 ×2", "1150–1199 ×2"]
     );
 }
 

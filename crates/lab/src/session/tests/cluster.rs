@@ -414,7 +414,7 @@ fn long_logs_fold_around_every_marker() {
     );
     let start = checked(&run, Instant::default());
     let slots: Vec<_> = start.brokers[0].cells.iter().map(|it| it.slots).collect();
-    assert_eq!(slots, [1, 1, 3, 3, 1]);
+    assert_eq!(slots, [1, 1, 4, 3, 1]);
     assert_eq!(start.brokers[0].leo, Offset(1_239_742_830));
     let cells = labels::cell_labels(&Text::english(), &start.brokers[1], Parts::ALL);
     assert_eq!(names(&start, 1), "⋯ ⋯");
