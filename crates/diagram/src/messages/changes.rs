@@ -3,12 +3,13 @@
 use highwater_core::kafka::event::{Event, EventKind, TruncationReason};
 use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis, Offset};
 use highwater_core::kafka::map::Map;
-use highwater_core::sim::Run;
+use highwater_core::sim::{Instant, Run};
 use highwater_i18n::{Arg, Text, say};
 use highwater_summary::{ClusterStatus, RunIndex};
 
 use super::retries::Retries;
 use crate::checkpoint::has_older_hw;
+use crate::cluster::history::state_at;
 
 /// The state that decides how the sequence diagram draws each broker's vertical line.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -46,7 +47,7 @@ impl<'a> NoteWriter<'a> {
         NoteWriter {
             run,
             retries,
-            follower_leos: Map::default(),
+            follower_leos: initial_follower_leos(run),
             append_start: None,
         }
     }
@@ -156,6 +157,24 @@ impl<'a> NoteWriter<'a> {
             _ => None,
         }
     }
+}
+
+/// What the leader of a `start` section knows of its followers. No event reports that.
+fn initial_follower_leos(run: &Run) -> Map<(BrokerId, BrokerId), Offset> {
+    let state = state_at(run, Instant::default());
+    let mut leos = Map::default();
+    for broker in &state.cluster().brokers {
+        for (id, follower) in broker
+            .leader()
+            .into_iter()
+            .flat_map(|it| it.followers.iter())
+        {
+            if let Some(leo) = follower.leo {
+                leos.insert((broker.id, *id), leo);
+            }
+        }
+    }
+    leos
 }
 
 /// Gives the reason for the new LEO only if no message above the note shows it.

@@ -88,6 +88,14 @@ fn lines(diagram: &Diagram) -> Vec<String> {
 }
 
 #[test]
+fn a_fetch_also_acknowledges_the_records_of_a_start_section() {
+    let script = "set rf=2\nstart leader=1 isr=1,2\nbroker 1 log=0:6 hw=4\nbroker 2 log=0:4 hw=4";
+    let lines = lines(&diagram(&of(script).0, WIDE));
+    let acks: Vec<_> = lines.iter().filter(|it| it.ends_with("= ack")).collect();
+    assert_eq!(acks, ["2 > 1: fetch offset 6 = ack"]);
+}
+
+#[test]
 fn the_fetch_offset_acknowledges_and_the_next_response_brings_the_hw() {
     assert_eq!(
         lines(&diagram(&of(PIGGYBACK).0, WIDE)),
