@@ -131,7 +131,7 @@ test("Charts has a ribbon for each broker, and pointing at the plot gives their 
   await expect(charts.locator(".tl-playhead:has(b)")).toHaveCount(1);
 });
 
-test("Charts repeats the answer's durations, and draws no playhead beyond its axis", async ({ page }) => {
+test("Charts repeats the answer's durations, and marks a playhead beyond its axis", async ({ page }) => {
   await open(page, "?script=set_client=java~0_traffic_every_500ms_for_90s~8.2s_kill_1&at=end&v=1");
   const charts = timelines(page).getByRole("slider");
   for (const duration of [/stopped for 9\.9\ss/, /nothing new for 9\.9\ss/]) {
@@ -140,9 +140,11 @@ test("Charts repeats the answer's durations, and draws no playhead beyond its ax
   }
 
   // The link opens at the end of the run, a minute after the axis ends.
-  await expect(charts.locator(".tl-handle, .tl-playhead b")).toHaveCount(0);
+  await expect(charts.locator(".tl-playhead b")).toHaveCount(0);
+  await expect(charts.locator(".tl-handle")).toHaveText(/^… 9\d\./);
   await charts.click({ position: { x: (await box(charts)).width / 2, y: 100 } });
-  await expect(charts.locator(".tl-handle")).toHaveCount(1);
+  await expect(charts.locator(".tl-playhead b")).not.toHaveCount(0);
+  await expect(charts).toContainText("the run ends at 9");
 });
 
 test("the Charts of a comparison fill the height of their panel", async ({ page }) => {

@@ -55,7 +55,7 @@ use fold::Fold;
 pub use incidents::IncidentKind;
 use incidents::incident_bars;
 pub use labels::Label;
-pub use lag_track::{Backlog, Follower, Harm, LagTrack};
+pub use lag_track::{Backlog, Bracket, Follower, Harm, LagTrack};
 pub use lags::{Lag, Lags};
 pub use lanes::Lanes;
 use passages::Passages;

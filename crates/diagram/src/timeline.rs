@@ -364,8 +364,7 @@ impl Timeline {
         replicas::add_replica_lanes(&mut timeline, &visible_run);
         timeline.add_outages(&visible_run);
         stalls::add_hw_stalls(&mut timeline, &visible_run);
-        let read_pause = summary.answer.read_pause.map(|pause| pause.period);
-        timeline.progress = Progress::new(&visible_run, &timeline, read_pause);
+        timeline.progress = Progress::new(&visible_run, &timeline, &summary.answer);
 
         timeline.delays = Delays::new(summary);
         if until.is_some() {

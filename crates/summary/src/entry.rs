@@ -9,6 +9,7 @@
 //! `events` finds the events, `effects` joins the effects to them, and `selection` picks the
 //! entries of one incident.
 
+mod countdown;
 mod effects;
 mod events;
 mod selection;
@@ -27,6 +28,7 @@ use crate::interval::Period;
 use crate::outages::Service;
 use crate::timeout::Timeout;
 
+pub use countdown::Countdown;
 pub(crate) use effects::ClientWaits;
 
 /// Entries in order of time: those of a whole run, or of one incident.

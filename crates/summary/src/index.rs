@@ -135,7 +135,7 @@ impl RunIndex {
     }
 
     /// When the consumer first received records at or after `at`.
-    pub(crate) fn next_read(&self, at: Millis) -> Option<Millis> {
+    pub fn next_read(&self, at: Millis) -> Option<Millis> {
         let next = self.read_times.partition_point(|read| *read < at);
         self.read_times.get(next).copied()
     }

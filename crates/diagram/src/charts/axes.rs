@@ -3,9 +3,9 @@
 use highwater_core::kafka::ids::Millis;
 use highwater_summary::{ClusterStatus, LONG_WAIT, Service};
 
-use super::Charts;
 use super::passages::Passages;
 use super::periods::{Times, intersection};
+use super::{Charts, Harm, Lag};
 use crate::view::Source;
 
 /// The quiet time that the time axis keeps before an incident, and after it.
@@ -144,8 +144,14 @@ impl Charts {
         let visible = Millis(self.scale_length() as u64 / AXIS_PIXELS);
         let followers = self.runs.iter().flat_map(|run| &run.lag.followers);
         let peaks = followers.flat_map(|follower| {
-            let periods = intersection(&follower.following, &[self.range]);
-            [&follower.lags.hw, &follower.lags.leo].map(|lag| lag.peak(&periods, visible))
+            // A replica outside the ISR can fall behind without bounds, and would dwarf the rest.
+            let lost = follower.areas.iter().filter(|(_, it)| *it == Harm::Lost);
+            let lost: Vec<Times> = lost.map(|(times, _)| *times).collect();
+            [&follower.in_isr, &lost].map(|periods| {
+                let periods = intersection(periods, &[self.range]);
+                let peak = |lag: &Lag| lag.peak(&periods, visible);
+                peak(&follower.lags.hw).max(peak(&follower.lags.leo))
+            })
         });
         let peak = peaks.max().unwrap_or(0);
 

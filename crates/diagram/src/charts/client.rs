@@ -39,7 +39,7 @@ pub struct ClientTrack {
     pub(super) acks: Acks,
 }
 
-/// Records that are acked, sent with `acks=0` or become readable at one time.
+/// Records that are acked, sent with `acks=0` or can reach the consumer at one time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Dot {
     pub at: Millis,
@@ -54,6 +54,8 @@ pub struct Band {
     pub times: Times,
     /// The number of waiting records that its end releases at once, if there are several.
     pub released: Option<u64>,
+    /// Whether any of the released records is lost later.
+    pub releases_loss: bool,
 }
 
 /// Words in a client's track.
@@ -76,7 +78,7 @@ pub(super) enum Rank {
     Required,
     /// Printed only in its period.
     Minor,
-    /// Printed only in its period, and only if it hides no dot.
+    /// Printed only in its period, and only in a track that has two lines.
     Note,
 }
 
@@ -108,11 +110,15 @@ impl ClientTrack {
             periods.sort_by_cached_key(|period| period.start);
             Period::union(periods)
         };
-        let band = |period| Band::of(period, passages, form.now(source));
+        let received = match service {
+            Service::Writes => passages.to_vec(),
+            Service::Reads => as_received(passages, &delays, source, form.now(source)),
+        };
+        let band = |period| Band::of(period, &received, form.now(source));
 
         let is_duplicate = |kind| kind == IncidentKind::Duplicate;
         let mut track = ClientTrack {
-            dots: dots(passages),
+            dots: dots(&received),
             failures: Vec::new(),
             bands: delays.into_iter().map(band).collect(),
             labels: Vec::new(),
@@ -241,7 +247,10 @@ impl ClientTrack {
         }
 
         for (index, band) in self.bands.iter().enumerate() {
-            let Some(n) = band.released else { continue };
+            // The label of the loss tells of lost records.
+            let Some(n) = band.released.filter(|_| !band.releases_loss) else {
+                continue;
+            };
             let (wording, class) = match service {
                 _ if is_sent_only => (say!(text, ChartReleasedSent, n), "chart-acked"),
                 Service::Writes => (say!(text, ChartReleasedAcked, n), "chart-acked"),
@@ -269,19 +278,20 @@ impl ClientTrack {
 impl Band {
     fn of(period: Period, passages: &[Passage], now: Millis) -> Band {
         // The records of a backlog are served within a few round trips of each other.
-        let released = |end: Millis| {
-            let window = end.since(NOTICEABLE)..=end.plus(NOTICEABLE);
-            let waited = passages.iter().filter(|it| {
-                let served = it.served().filter(|at| window.contains(at));
-                served.is_some_and(|at| at.since(it.sent) >= NOTICEABLE)
-            });
-            waited.map(|it| it.records).sum()
-        };
         let end = period.end.filter(|_| period.length() >= LONG_WAIT);
+        let window = end.map(|end| end.since(NOTICEABLE)..=end.plus(NOTICEABLE));
+        let waited = passages.iter().filter(|it| {
+            it.served()
+                .zip(window.as_ref())
+                .is_some_and(|(at, window)| window.contains(&at) && at.since(it.sent) >= NOTICEABLE)
+        });
+        let released = waited.clone().map(|it| it.records).sum();
+
         Band {
             // An outage can begin after the run's end, when a broker receives the last metadata.
             times: (period.start.min(now), period.end.unwrap_or(now).min(now)),
-            released: end.map(released).filter(|records| *records > 1),
+            released: (released > 1).then_some(released),
+            releases_loss: waited.clone().any(|it| it.lost.is_some()),
         }
     }
 }
@@ -296,6 +306,35 @@ impl Caption {
             is_prompt: false,
         }
     }
+}
+
+/// Delays the records that become readable during an outage of reads until its end, so that no dot
+/// contradicts its band. While it lasts, only the lost ones have a mark.
+fn as_received(
+    passages: &[Passage],
+    bands: &[Period],
+    source: &Source<'_>,
+    now: Millis,
+) -> Vec<Passage> {
+    let delay = |passage: &Passage| {
+        let at = passage.served()?;
+        let mut outages = source.timeline.outages.reads.iter();
+        let outage = outages.find(|it| it.period.contains(at))?.period;
+        let band = bands.iter().find(|band| band.contains(at))?;
+
+        // The consumer needs a round trip or two after the outage.
+        let end = outage.end.filter(|end| *end <= now).map(|end| {
+            let read = source.index.next_read(end);
+            let read = read.filter(|at| *at <= now.min(end.plus(LONG_WAIT)));
+            read.unwrap_or(end).min(band.end.unwrap_or(now))
+        });
+        Some(Passage {
+            left: end.or(passage.lost.and(Some(at))),
+            ..*passage
+        })
+    };
+    let all = passages.iter();
+    all.map(|it| delay(it).unwrap_or(*it)).collect()
 }
 
 fn dots(passages: &[Passage]) -> Vec<Dot> {

@@ -4,12 +4,14 @@
 //! most important words first, because a text takes only room that no earlier one has.
 
 mod bars;
+mod brackets;
 mod chips;
 mod client;
 mod heading;
 mod lag;
 mod layout;
 mod outline;
+mod plot;
 mod ribbons;
 mod sizes;
 mod text;
@@ -72,6 +74,8 @@ struct ChartWriter<'a> {
     lag_scale: u64,
     /// The shapes behind the lines of the turning points.
     ground: String,
+    /// The x and y of the clients' marks and of the brackets, which no text may cover.
+    marks: Vec<(Range<i32>, Range<i32>)>,
     drawing: ChartDrawing,
 }
 
@@ -87,6 +91,7 @@ impl Charts {
             charts: self,
             lag_scale: self.axes().lag,
             ground: String::new(),
+            marks: Vec::new(),
             drawing: ChartDrawing {
                 width: layout.width.unsigned_abs(),
                 height: height.unsigned_abs(),

@@ -1,14 +1,18 @@
 //! The track of follower HW lag: the leader's HW, and a plot of how far each follower is behind it.
 
+use std::cmp::Reverse;
+
 use highwater_core::kafka::ids::{BrokerId, Millis};
 use highwater_i18n::{Text, say};
 use highwater_summary::NOTICEABLE;
+use highwater_summary::entry::Countdown;
 
 use super::incidents::LabelledBar;
 use super::lags::{Lags, terms};
-use super::periods::{Times, intersection};
+use super::periods::{Times, intersection, overlap};
 use super::ribbons::{BrokerState, Fill, HwState, Ribbon, Segment, State};
 use super::{Scope, rows};
+use crate::steps::labels::duration;
 use crate::timeline::Timeline;
 use crate::view::Source;
 
@@ -19,6 +23,10 @@ pub struct LagTrack {
     pub followers: Vec<Follower>,
     /// The labelled areas, the most harmful first.
     pub backlogs: Vec<Backlog>,
+    /// The timeouts that ended a wait, the longest first.
+    pub brackets: Vec<Bracket>,
+    /// Whether the plot has nothing but the usual lag.
+    pub(super) is_plain: bool,
     /// The remarks about the usual lag, and about a lag that stays flat in an outage.
     pub(super) notes: Vec<LagNote>,
     /// A bar for each follower's lags, or a placeholder. Empty if there are too many sends.
@@ -32,6 +40,8 @@ pub struct Follower {
     pub lags: Lags,
     /// The periods in which the broker follows, and so has lags.
     pub following: Vec<Times>,
+    /// The part of `following` in which it is in the ISR.
+    pub(super) in_isr: Vec<Times>,
     /// The parts of `following` in which it runs, and those in which it is down.
     pub(super) up: Vec<Times>,
     pub(super) down: Vec<Times>,
@@ -55,11 +65,30 @@ pub enum Harm {
 pub struct Backlog {
     pub brokers: Vec<BrokerId>,
     pub records: u64,
-    /// The last moment of the backlog in that fault.
+    /// The last moment at which the area has that many.
     pub at: Millis,
     pub harm: Harm,
     /// The full label, then a shorter one.
     pub(super) wordings: Vec<String>,
+}
+
+/// A timeout on the time axis, with a label such as "replica.lag.time.max.ms = 30 s".
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Bracket {
+    pub countdown: Countdown,
+    pub(super) label: String,
+}
+
+impl Bracket {
+    fn new(countdown: Countdown) -> Bracket {
+        let Countdown { timeout, .. } = countdown;
+        let label = format!("{} = {}", timeout.setting, duration(timeout.value));
+        Bracket { countdown, label }
+    }
+
+    pub fn times(&self) -> Times {
+        (self.countdown.start, self.countdown.noticed)
+    }
 }
 
 /// A remark that may stand in any of its periods.
@@ -82,12 +111,23 @@ impl LagTrack {
         let timeline = source.timeline;
         let losses = lossy_elections(ribbons, &lags);
         let followers = ribbons.iter().zip(lags);
+
+        // A bracket that the axis cuts off would be shorter than its timeout.
+        let countdowns = timeline.progress.countdowns.iter();
+        let mut brackets: Vec<Bracket> = countdowns
+            .filter(|it| !has_bars && scope.shown.0 <= it.start && it.noticed <= scope.shown.1)
+            .map(|it| Bracket::new(*it))
+            .collect();
+        brackets.sort_by_cached_key(|it| Reverse(it.countdown.timeout.value));
+
         let mut track = LagTrack {
             hw: Ribbon::of_hw(source, text),
             followers: followers
                 .filter_map(|(ribbon, lags)| Follower::new(ribbon, lags, &losses, timeline))
                 .collect(),
             backlogs: Vec::new(),
+            brackets,
+            is_plain: false,
             notes: Vec::new(),
             rows: Vec::new(),
         };
@@ -100,11 +140,13 @@ impl LagTrack {
         track
     }
 
-    /// The labels of the areas, for screen readers.
+    /// The words in the plot, for screen readers.
     pub(super) fn describe(&self) -> Vec<&str> {
-        let labels = self.backlogs.iter().map(|it| &it.wordings);
-        let notes = self.notes.iter().map(|it| &it.wordings);
-        labels.chain(notes).map(|it| it[0].as_str()).collect()
+        let labels = self.backlogs.iter().map(|it| &it.wordings[0]);
+        let brackets = self.brackets.iter().map(|it| &it.label);
+        let notes = self.notes.iter().map(|it| &it.wordings[0]);
+        let all = labels.chain(brackets).chain(notes);
+        all.map(String::as_str).collect()
     }
 
     /// Labels each backlog that a fault left. Equal ones share their label.
@@ -118,10 +160,19 @@ impl LagTrack {
             for at in follower.backlog_ends([own, cut_off.clone()].concat(), end, shown) {
                 let records = follower.lags.leo.at(at);
                 let mut areas = follower.areas.iter();
-                let Some(&(_, harm)) = areas.find(|((from, to), _)| (*from..*to).contains(&at))
+                let Some(&((_, to), harm)) =
+                    areas.find(|((from, to), _)| (*from..*to).contains(&at))
                 else {
                     continue;
                 };
+                // An area that stays as high has more room for its label further on.
+                let to = to.min(shown.1).max(at.plus(Millis(1)));
+                let change = follower
+                    .lags
+                    .leo
+                    .during((at, to))
+                    .find(|it| it.1 != records);
+                let at = change.map_or(to, |(at, _)| at).since(Millis(1));
 
                 let equal = self.backlogs.iter_mut().find(|it| {
                     let distance = it.at.max(at).since(it.at.min(at));
@@ -148,8 +199,7 @@ impl LagTrack {
                 say!(text, ChartNotCopiedShort, names, n),
             ];
         }
-        self.backlogs
-            .sort_by_cached_key(|it| std::cmp::Reverse(it.harm));
+        self.backlogs.sort_by_cached_key(|it| Reverse(it.harm));
     }
 
     fn add_notes(&mut self, ribbons: &[Ribbon], end: Millis, shown: Times, text: &Text) {
@@ -173,13 +223,15 @@ impl LagTrack {
         };
         let is_stuck = |it: &Segment| matches!(&it.state, State::Hw(state, _) if state.is_stuck());
         let mut flat = intersection(&self.hw.periods_with(is_stuck), &[shown]);
-        flat.retain(is_flat);
+        let has_bracket = |times: &Times| {
+            let mut brackets = self.brackets.iter();
+            brackets.any(|it| overlap(it.times(), *times) > Millis(0))
+        };
+        flat.retain(|times| is_flat(times) && !has_bracket(times));
+        self.is_plain = is_flat(&shown) && self.brackets.is_empty() && self.backlogs.is_empty();
 
         self.notes.extend(usual.map(|(n, periods)| LagNote {
-            wordings: vec![
-                say!(text, ChartBehindIsNormal, n),
-                say!(text, ChartBehind, n),
-            ],
+            wordings: vec![say!(text, ChartOneFetchLate), say!(text, ChartBehind, n)],
             periods,
         }));
         if !flat.is_empty() {
@@ -240,6 +292,7 @@ impl Follower {
             broker,
             lags,
             following,
+            in_isr: inside,
             up: following_while(&|it| !it.is_down()),
             down: following_while(&|it| it.is_down()),
             areas,

@@ -1,5 +1,7 @@
 //! How far a follower's HW and LEO are behind the leader's, over time.
 
+use std::ops::RangeInclusive;
+
 use highwater_core::kafka::ids::{BrokerId, Millis};
 use highwater_core::kafka::map::Map;
 use highwater_summary::answer::Period;
@@ -62,8 +64,13 @@ impl Lag {
 
     /// The unbroken periods in which the value is above zero.
     pub(super) fn backlogs(&self, end: Millis) -> Vec<Times> {
+        self.periods_within(1..=u64::MAX, end)
+    }
+
+    /// The unbroken periods in which the value is one of `values`.
+    pub(super) fn periods_within(&self, values: RangeInclusive<u64>, end: Millis) -> Vec<Times> {
         let mut periods: Vec<Times> = Vec::new();
-        for (from, to, _) in self.steps(end).filter(|(.., value)| *value > 0) {
+        for (from, to, _) in self.steps(end).filter(|(.., value)| values.contains(value)) {
             let earlier = periods.pop_if(|last| last.1 == from);
             periods.push((earlier.map_or(from, |it| it.0), to));
         }

@@ -1,9 +1,11 @@
 mod bars;
+mod brackets;
 mod fold;
 mod incidents;
 mod lags;
 mod layout;
 mod live;
+mod marks;
 mod upcoming;
 
 use highwater_core::kafka::ids::BrokerId;

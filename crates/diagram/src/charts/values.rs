@@ -85,8 +85,9 @@ fn describe_send(timeline: &Timeline, at: Millis, text: &Text) -> Vec<String> {
 
 fn describe_counts(run: &Tracks, panel: Panel, at: Millis, text: &Text) -> Option<String> {
     let track = run.client(panel)?;
-    let served = track.dots.iter().filter(|dot| dot.at <= at);
-    let n: u64 = served.map(|dot| dot.records).sum();
+    let served = track.passages.iter();
+    let served = served.filter(|it| it.served().is_some_and(|served| served <= at));
+    let n: u64 = served.map(|it| it.records).sum();
     let served = match (panel, track.acks) {
         (Panel::Acks, Acks::None) => say!(text, ChartSentSoFar, n),
         (Panel::Acks, _) => say!(text, ChartAckedSoFar, n),

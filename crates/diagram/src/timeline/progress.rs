@@ -4,7 +4,9 @@ use highwater_core::kafka::event::EventKind;
 use highwater_core::kafka::ids::{BrokerId, Millis};
 use highwater_core::kafka::message::Node;
 use highwater_core::sim::impact::Blocker;
+use highwater_summary::Answer;
 use highwater_summary::answer::Period;
+use highwater_summary::entry::Countdown;
 use highwater_summary::losses::UnnamedLoss;
 
 use super::{Mark, MarkKind, SendLatency, Timeline, VisibleRun};
@@ -22,8 +24,9 @@ pub(crate) struct Progress {
     pub shortages: Vec<(Millis, usize, u32)>,
     /// When each problem arose, and its number of records.
     pub problems: Vec<(Millis, RecordProblem, u64)>,
-    /// See [`Answer::read_pause`](highwater_summary::Answer::read_pause).
+    /// See [`Answer::read_pause`].
     pub read_pause: Option<Period>,
+    pub countdowns: Vec<Countdown>,
     /// When a broker truncated records that were lost by then, and how many.
     pub lost_copies: Vec<(Millis, BrokerId, u64)>,
     /// The median time between two sends.
@@ -46,12 +49,13 @@ impl Progress {
     pub(super) fn new(
         visible_run: &VisibleRun<'_>,
         timeline: &Timeline,
-        read_pause: Option<Period>,
+        answer: &Answer,
     ) -> Progress {
         let mut progress = Progress {
             shortages: shortages(visible_run),
             problems: problems(visible_run, &timeline.sends),
-            read_pause,
+            read_pause: answer.read_pause.map(|pause| pause.period),
+            countdowns: answer.entries.countdowns(visible_run.run),
             lost_copies: lost_copies(visible_run, &timeline.marks),
             interval: median_interval(&timeline.sends),
             ..Progress::default()
@@ -115,6 +119,7 @@ impl Progress {
         cut.shortages.retain(|(at, ..)| past(*at));
         cut.problems.retain(|(at, ..)| past(*at));
         cut.lost_copies.retain(|(at, ..)| past(*at));
+        cut.countdowns.retain(|it| past(it.phase_end));
         cut.read_pause = cut.read_pause.filter(|pause| pause.end.is_some_and(&past));
 
         cut.terms.retain(|(_, term)| past(term.start));

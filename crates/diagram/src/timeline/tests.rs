@@ -414,7 +414,7 @@ fn charts_show_a_duplicate_and_the_followers_lag() {
         .replace('\u{a0}', " ");
     assert!(summary.contains("appended again"), "{summary}");
     assert!(
-        summary.contains("Follower HW lag: HW 1 behind is normal"),
+        summary.contains("Follower HW lag: learns the HW one fetch late"),
         "{summary}"
     );
 }

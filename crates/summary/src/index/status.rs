@@ -29,6 +29,8 @@ pub struct ClusterStatus {
     pub crashed: BrokerSet,
     /// The brokers that are down after a clean stop.
     pub shut_down: BrokerSet,
+    /// The brokers that have lost their disk, and have not started since.
+    pub wiped: BrokerSet,
     /// The brokers that still run, but have begun a controlled shutdown.
     pub stopping: BrokerSet,
     /// The brokers that have started, but do not fetch yet because they have not registered.
@@ -329,6 +331,7 @@ impl ClusterStatus {
                 self.down.remove(broker);
                 self.crashed.remove(broker);
                 self.shut_down.remove(broker);
+                self.wiped.remove(broker);
                 self.exited.remove(broker);
                 self.replaced.remove(broker);
                 // A `bounce` step keeps the broker's registration, so only other starts must
@@ -376,6 +379,7 @@ impl ClusterStatus {
             }
             EventKind::Incident { broker, what } => {
                 return match what {
+                    Incident::DiskWiped => self.wiped.insert(broker),
                     Incident::Frozen => self.frozen.insert(broker),
                     Incident::Thawed => self.frozen.remove(broker),
                     Incident::Blackholed => self.blackholed.insert(broker),

@@ -35,16 +35,25 @@ pub fn ChartSlider(
     });
 
     let playhead = move || lab.playhead.get().at;
-    let playhead_fraction = Memo::new(move |_| {
-        let is_shown = is_measured.get() && !is_still.get();
-        charts.read().mark_at(playhead()).filter(|_| is_shown)
-    });
+    let has_playhead = move || is_measured.get() && !is_still.get();
+    let playhead_fraction =
+        Memo::new(move |_| charts.read().mark_at(playhead()).filter(|_| has_playhead()));
 
-    // The handle shows the playhead's time on the axis, whose labels make room for it.
-    let time = Memo::new(move |_| charts.read().time_label(playhead()));
+    // The handle shows the playhead's time on the axis, whose labels make room for it. It stays at
+    // the nearer end while the playhead is beyond the axis.
+    let time = Memo::new(move |_| {
+        let (charts, at) = (charts.read(), playhead());
+        let time = charts.time_label(at);
+        match charts.mark_at(at) {
+            Some(_) => time,
+            None if at < charts.range.0 => format!("{time} …"),
+            None => format!("… {time}"),
+        }
+    });
     let handle = Memo::new(move |_| {
         let drawing = drawing.read();
-        Some(drawing.handle_at(drawing.x_of(playhead_fraction.get()?), &time.read()))
+        let x = drawing.x_of(charts.read().fraction(playhead()));
+        has_playhead().then(|| drawing.handle_at(x, &time.read()))
     });
     let handle_style = move || {
         let x = handle.get().unwrap_or_default();

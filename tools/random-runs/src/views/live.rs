@@ -35,13 +35,14 @@ use crate::Case;
 const SAMPLES: u64 = 5;
 
 /// A broker's states, with the labels by which its card can show each.
-const CARD_LABELS: [(Tag, &[&str]); 13] = [
+const CARD_LABELS: [(Tag, &[&str]); 14] = [
     (Tag::Leader, &["leader"]),
     (Tag::InSync, &["ISR"]),
     (Tag::Starting, &["starting"]),
     (Tag::OutOfSync, &["not in ISR", "fenced", "declared dead"]),
     (Tag::InElr, &["ELR"]),
     (Tag::Crashed, &["crashed", "lost power"]),
+    (Tag::DiskLost, &["crashed", "lost power", "down"]),
     (Tag::ShutDown, &["down"]),
     (Tag::Down, &["down"]),
     (Tag::Frozen, &["frozen"]),
@@ -158,8 +159,9 @@ impl Frame<'_> {
                 words.any(|word| card.iter().any(|label| label.contains(word)))
             };
             for (state, words) in CARD_LABELS {
-                // A worse fault hides the others among the tags, and only these two have none.
-                let is_worst = [Tag::Crashed, Tag::Frozen].contains(&state);
+                // A worse fault hides the others among the tags, and only these have none.
+                let is_worst = state == Tag::Frozen
+                    || (state == Tag::Crashed && !states.contains(&Tag::DiskLost));
                 if (states.contains(&state) || is_worst) && states.contains(&state) != has(words) {
                     return Err(format!(
                         "broker {id} has the card {card:?}, but is {states:?}"
@@ -234,14 +236,25 @@ impl Frame<'_> {
         ];
 
         let tracks = self.charts.tracks(Side::A);
-        for (track, in_row) in [(&tracks.acks, of_producer), (&tracks.reads, of_consumer)] {
+        let mut outages = self.result.summary.outages.reads.iter();
+        let is_cut_off = outages.any(|it| it.period.contains(self.now.at));
+        for (track, in_row, hides_dots) in [
+            (&tracks.acks, of_producer, false),
+            (&tracks.reads, of_consumer, is_cut_off),
+        ] {
+            // During an outage of reads, a readable record has no dot yet.
+            let dots: u64 = track.dots.iter().map(|dot| dot.records).sum();
             let waiting = track.labels.iter().find_map(|label| match *label {
                 Label::Waiting(records) => Some(records),
                 _ => None,
             });
             // A track counts its waiting records only once one of them has waited a second.
             let in_track = [
-                track.dots.iter().map(|dot| dot.records).sum(),
+                if hides_dots {
+                    dots.max(in_row[0])
+                } else {
+                    dots
+                },
                 waiting.unwrap_or(in_row[1]),
                 lost_in(track),
             ];

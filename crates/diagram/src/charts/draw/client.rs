@@ -1,4 +1,4 @@
-//! Draws a client's track: its bands, its words, and the dots or bars that the words leave free.
+//! Draws a client's track: its bands, its marks or bars, and the words that those leave room for.
 
 use std::fmt::Write;
 use std::ops::Range;
@@ -11,12 +11,12 @@ use super::text::{LINE_HEIGHT, Style};
 use super::{ChartWriter, INDENT, baseline, length, rectangle, write_path};
 use crate::charts::Tracks;
 use crate::charts::client::{Caption, ClientTrack, Rank};
-use crate::charts::drawing::{Track, TrackArea, gaps};
+use crate::charts::drawing::{Track, TrackArea};
 use crate::charts::incidents::LOSS_CLASS;
 use crate::timeline::NoLatency;
 use crate::view::Panel;
 
-/// From this height on, the words have a line above the dots.
+/// The marks always have a line of words above them. From this height on, words also fit between them.
 const TWO_LINES: i32 = 2 * LINE_HEIGHT + 2;
 /// Closer dots merge into a line.
 const MIN_DOT_PITCH: i32 = 3;
@@ -67,28 +67,49 @@ impl ChartWriter<'_> {
         let losses = losses.map(|times| self.loss_extent(times)).collect();
         self.draw_bands("chart-loss-band", losses, y);
 
-        let (lines, dots_y) = if length(y) >= TWO_LINES {
+        let (lines, marks_y) = if length(y) >= TWO_LINES {
             let first = baseline(y) - LINE_HEIGHT / 2 - i32::from(length(y) > TWO_LINES + 4);
             let second = baseline(y) + LINE_HEIGHT / 2 + 1;
             (vec![first, second], second - 3)
         } else {
-            (vec![baseline(y) + 1], (y.start + y.end) / 2)
+            (vec![y.start + 12], y.end - MAX_DOT_SIZE)
         };
-        let has_note_line = lines.len() > 1;
+        self.reserve_marks(track, marks_y);
         let captions = track.captions.iter();
-        let captions = captions.filter(|it| it.rank != Rank::Note || has_note_line);
+        let captions = captions.filter(|it| it.rank != Rank::Note || lines.len() > 1);
         self.draw_captions(&captions.collect::<Vec<_>>(), area, &lines);
 
+        // The crosses come last, so that nothing covers them.
         let colour = match area.track {
             Track::Timeline(Panel::Acks) => "chart-acked",
             _ => "chart-readable",
         };
-        self.draw_dots(track, colour, dots_y, size);
-        self.draw_failures(track, dots_y);
-        let released = track.bands.iter().filter(|band| band.released.is_some());
-        let bars: String = released
+        self.draw_releases(track, false, colour, y.start + 2..y.end - 2);
+        self.draw_releases(track, true, LOSS_CLASS, y.start + 2..marks_y - MAX_DOT_SIZE);
+        self.draw_failures(track, marks_y);
+        self.draw_dots(track, colour, marks_y, size);
+    }
+
+    /// Keeps the words off every mark on the line `y`.
+    fn reserve_marks(&mut self, track: &ClientTrack, y: i32) {
+        let dots = track.dots.iter().map(|dot| dot.at);
+        let times = dots.chain(track.failures.iter().map(|(at, _)| *at));
+        let mut places: Vec<i32> = times.filter_map(|at| self.shown_x(at)).collect();
+        places.sort();
+
+        let rows = places.chunk_by(|a, b| b - a < 2 * MAX_DOT_SIZE);
+        let extents = rows.map(|row| (row[0]..row[row.len() - 1] + 1, y - 2..y + 2));
+        self.marks.extend(extents);
+    }
+
+    /// Draws a bar at the end of each band that releases several records, of which some are lost or
+    /// none.
+    fn draw_releases(&mut self, track: &ClientTrack, is_lost: bool, colour: &str, y: Range<i32>) {
+        let bands = track.bands.iter();
+        let bars: String = bands
+            .filter(|band| band.released.is_some() && band.releases_loss == is_lost)
             .filter_map(|band| self.shown_x(band.times.1))
-            .map(|x| self.drawing.broken_line(x, y.start + 2..y.end - 2))
+            .map(|x| self.drawing.broken_line(x, y.clone()))
             .collect();
         self.write_path(&format!("chart-release {colour}"), &bars);
     }
@@ -160,7 +181,7 @@ impl ChartWriter<'_> {
         let own = self.extent(caption.during);
         let inside = own.start + INDENT..own.end - INDENT;
         if caption.rank != Rank::Required {
-            // A note follows the bar at the end of a band, and never hides a dot.
+            // A note follows the bar at the end of a band.
             let is_note = caption.rank == Rank::Note;
             let lines = if is_note { &lines[..1] } else { lines };
             let inside = inside.start + 2 * i32::from(is_note)..inside.end;
@@ -169,35 +190,39 @@ impl ChartWriter<'_> {
             return true;
         }
 
+        // In a comparison's gutter, a fact would stand between the two runs' names.
+        let has_own_heading = self.layout.is_narrow || !self.layout.is_comparison();
         wordings.iter().any(|wording| {
             let one = slice::from_ref(wording);
-            let mut own_lines = lines.iter().filter(|_| !is_packed);
-            own_lines.any(|y| self.write_within(style, &inside, *y, one))
-                || self.write_in_heading(area, style, one)
-                || lines
-                    .iter()
-                    .any(|y| self.write_near(caption, wording, *y, is_packed))
+            let in_heading =
+                |writer: &mut Self| has_own_heading && writer.write_in_heading(area, style, one);
+            let in_track = |writer: &mut Self| {
+                let mut lines = lines.iter();
+                lines.any(|y| writer.write_near(caption, wording, *y, is_packed))
+            };
+            if is_packed {
+                in_heading(self) || in_track(self)
+            } else {
+                let mut lines = lines.iter();
+                lines.any(|y| self.write_within(style, &inside, *y, one))
+                    || in_track(self)
+                    || in_heading(self)
+            }
         })
     }
 
-    /// Writes `text` in the track, as near its period as it fits, or else as far left. It never
-    /// hides the few crosses that it is about.
+    /// Writes `text` in the track, as near its period as it fits, or else as far left.
     fn write_near(&mut self, caption: &Caption, text: &str, y: i32, is_packed: bool) -> bool {
         let style = caption.style();
         let width = style.width(text);
         let axis = self.layout.axis.start + INDENT..self.layout.axis.end - INDENT;
-        let own = self.extent(caption.during);
         let x = if is_packed {
             axis.start
         } else {
-            own.start + INDENT
+            self.x(caption.during.0) + INDENT
         };
 
-        let crosses = (caption.class == LOSS_CLASS && !is_packed).then_some(own);
-        let sides = gaps(axis, crosses.into_iter(), 2 * INDENT);
-        let rooms = sides
-            .iter()
-            .flat_map(|side| self.free_parts(style, side, y));
+        let rooms = self.free_parts(style, &axis, y).into_iter();
         let rooms = rooms.filter(|room| width <= length(room));
         let places = rooms.map(|room| x.clamp(room.start, room.end - width));
 
@@ -218,18 +243,10 @@ impl ChartWriter<'_> {
         (pitch - 1).clamp(MIN_DOT_PITCH, MAX_DOT_SIZE)
     }
 
-    /// The x of a mark at `at`, unless it is beyond the axis or a text is there.
-    fn free_x(&self, at: Millis, y: i32) -> Option<i32> {
-        let reach = MAX_DOT_SIZE;
-        let x = self.shown_x(at)?;
-        self.is_free(&(x - reach..x + reach), &(y - 2..y + 2))
-            .then_some(x)
-    }
-
     fn draw_dots(&mut self, track: &ClientTrack, colour: &str, y: i32, size: i32) {
         let places = |is_lost: bool| -> Vec<i32> {
             let dots = track.dots.iter().filter(|dot| dot.is_lost == is_lost);
-            dots.filter_map(|dot| self.free_x(dot.at, y)).collect()
+            dots.filter_map(|dot| self.shown_x(dot.at)).collect()
         };
         let (dots, mut crosses) = (places(false), places(true));
 
@@ -258,7 +275,7 @@ impl ChartWriter<'_> {
         let mut free_from = i32::MIN;
         for &(at, why) in &track.failures {
             if let Some((_, shape)) = FAILURE_MARKS.iter().find(|(own, _)| *own == why)
-                && let Some(x) = self.free_x(at, y)
+                && let Some(x) = self.shown_x(at)
                 && x >= free_from
             {
                 let _ = write!(path, "M{x} {y}{shape}");

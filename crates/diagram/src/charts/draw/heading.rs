@@ -25,6 +25,9 @@ pub struct Words {
     /// The keys of the plot's line and area: in full, then in fewer words.
     keys: [[String; 2]; 2],
     dashes: String,
+    pub(super) next_check: String,
+    /// The end of a time axis that stops before the run, with `{time}` for the run's end.
+    pub(super) run_ends: String,
     /// The top of the plot's scale, with `{n}` for the number, which held axes can change.
     pub(super) scale: String,
     /// Each abbreviation in the ribbons, and its explanation.
@@ -48,6 +51,8 @@ impl Words {
                 [say!(text, ChartKeyArea), say!(text, ChartKeyAreaShort)],
             ],
             dashes: say!(text, ChartKeyDashes),
+            next_check: say!(text, ChartNextCheck),
+            run_ends: say!(text, ChartRunEnds, time = "{time}"),
             scale: say!(text, ChartScale, n = "{n}"),
             terms: [
                 ("ISR", say!(text, StoryKeyIsr)),

@@ -6,37 +6,22 @@ use highwater_core::kafka::ids::Millis;
 
 use super::layout::{BAR_PADDING, RIBBON_GAP, SPACE};
 use super::outline::Outline;
+use super::plot::{Area, Plot, Scale};
 use super::ribbons::colour_of;
-use super::text::Style;
-use super::{ChartWriter, INDENT, length};
+use super::text::{Style, meet};
+use super::{ChartWriter, INDENT};
 use crate::charts::Tracks;
 use crate::charts::drawing::TrackArea;
 use crate::charts::lag_track::{Backlog, Follower, Harm, LagNote};
-use crate::charts::periods::Times;
+use crate::charts::periods::{Times, intersection};
 use crate::svg::{Tenths, px};
 
 /// The distance between the HW's ribbon and the top of the scale.
 const HEADROOM: i32 = 4;
 /// The distance between two lines that have the same value.
 const LINE_PITCH: i32 = 2;
-/// The least height of a lag that is not zero.
-const MIN_LAG_HEIGHT: i32 = 2;
-/// The distance between the bottom of the plot and the lowest baseline.
-const FOOT: i32 = 4;
-
-/// A y axis, from zero at the bottom of `y` to `records` at its top.
-struct Scale {
-    records: u64,
-    y: Range<i32>,
-}
-
-impl Scale {
-    fn y(&self, lag: u64) -> Tenths {
-        let share = lag.min(self.records) as f64 / self.records as f64;
-        let height = (share * f64::from(px(length(&self.y)))).round() as Tenths;
-        px(self.y.end) - height.max(px(MIN_LAG_HEIGHT * i32::from(lag > 0)))
-    }
-}
+/// How far above an area a label may stand, if the lines along the bottom leave it no room inside.
+const MAX_LABEL_LIFT: i32 = 6;
 
 impl Harm {
     /// The CSS class of an area, and the style of its label.
@@ -67,21 +52,27 @@ impl<'a> ChartWriter<'a> {
                 records: self.lag_scale,
                 y: top - RIBBON_GAP + HEADROOM..area.y.end - 1,
             };
-            self.draw_plot(run, &scale);
+            self.draw_plot(run, scale);
         }
         self.draw_heading(area);
     }
 
-    fn draw_plot(&mut self, run: &Tracks, scale: &Scale) {
-        self.draw_scale(scale);
-        self.draw_areas(&run.lag.followers, scale);
-        let lines = self.draw_lines(&run.lag.followers, scale);
+    fn draw_plot(&mut self, run: &Tracks, scale: Scale) {
+        self.draw_scale(&scale);
+        let plot = Plot {
+            areas: self.draw_areas(&run.lag.followers, &scale),
+            lines: self.draw_lines(run, &scale),
+            scale,
+        };
 
         for backlog in &run.lag.backlogs {
-            self.label_backlog(backlog, &lines, scale);
+            self.label_backlog(backlog, &plot);
+        }
+        for bracket in &run.lag.brackets {
+            self.draw_bracket(bracket, &plot);
         }
         for note in &run.lag.notes {
-            self.draw_note(note, &lines, scale);
+            self.draw_note(note, &plot);
         }
     }
 
@@ -101,37 +92,47 @@ impl<'a> ChartWriter<'a> {
         self.write_right_aligned(style, &names, scale.y.end + 1, &["0"]);
     }
 
-    /// Draws the records not copied. A lower area lies in front of a higher one.
-    fn draw_areas(&mut self, followers: &[Follower], scale: &Scale) {
-        let mut areas = Vec::new();
+    /// Draws the records not copied, and returns their areas. A lower one lies in front of a higher
+    /// one.
+    fn draw_areas(&mut self, followers: &[Follower], scale: &Scale) -> Vec<Area> {
+        let mut groups = Vec::new();
         for follower in followers {
             for harm in [Harm::None, Harm::InIsr, Harm::Lost] {
                 let own = follower.areas.iter().filter(|(_, own)| *own == harm);
-                let outlines = own.map(|(times, _)| {
+                let areas = own.map(|(times, _)| {
                     let changes = follower.lags.leo.during(*times);
-                    self.outline(changes.map(|(at, lag)| (at, scale.y(lag))), *times)
+                    Area {
+                        broker: follower.broker,
+                        harm,
+                        outline: self.outline(changes.map(|(at, lag)| (at, scale.y(lag))), *times),
+                    }
                 });
-                let outlines: Vec<Outline> = outlines.collect();
-                let path: String = outlines.iter().map(|it| it.area(scale.y(0))).collect();
-                let top = outlines.iter().filter_map(Outline::top).min();
-                areas.extend(top.map(|top| (top, harm, path)));
+                let areas: Vec<Area> = areas.collect();
+                let top = areas.iter().filter_map(|it| it.outline.top()).min();
+                groups.extend(top.map(|top| (top, harm, areas)));
             }
         }
 
-        areas.sort_by_cached_key(|(top, harm, _)| (*top, *harm));
-        for (_, harm, path) in areas {
+        groups.sort_by_cached_key(|(top, harm, _)| (*top, *harm));
+        for (_, harm, areas) in &groups {
+            let path: String = areas.iter().map(|it| it.outline.area(scale.y(0))).collect();
             self.write_path(harm.look().0, &path);
         }
+        groups.into_iter().flat_map(|(.., areas)| areas).collect()
     }
 
-    /// Draws each follower's HW lag, and returns the lines.
-    fn draw_lines(&mut self, followers: &[Follower], scale: &Scale) -> Vec<Outline> {
+    /// Draws each follower's HW lag, and returns the lines. A line ends where it leaves the scale,
+    /// because along the top it would pass for a lag that has stopped growing.
+    fn draw_lines(&mut self, run: &Tracks, scale: &Scale) -> Vec<Outline> {
+        let followers = &run.lag.followers;
         let mut lines = Vec::new();
         for (index, follower) in followers.iter().enumerate() {
             let heights = line_heights(follower, &followers[..index], scale);
+            let on_scale = follower.lags.hw.periods_within(0..=scale.records, run.end);
             for (periods, dashes) in [(&follower.up, ""), (&follower.down, " chart-dashed")] {
-                let outline = |times: &Times| self.outline(heights.iter().copied(), *times);
-                let pieces: Vec<Outline> = periods.iter().map(outline).collect();
+                let outline = |times: Times| self.outline(heights.iter().copied(), times);
+                let periods = intersection(periods, &on_scale).into_iter();
+                let pieces: Vec<Outline> = periods.map(outline).collect();
                 let path: String = pieces.iter().map(Outline::line).collect();
                 let colour = colour_of(follower.colour);
                 self.write_path(&format!("chart-line {colour}{dashes}"), &path);
@@ -141,60 +142,46 @@ impl<'a> ChartWriter<'a> {
         lines
     }
 
-    /// Ends the label with its backlog, or else begins it there.
-    fn label_backlog(&mut self, backlog: &Backlog, lines: &[Outline], scale: &Scale) {
-        let style = backlog.harm.look().1;
+    /// Writes the label as low as it can on the end of its own area, and on no other broker's.
+    fn label_backlog(&mut self, backlog: &Backlog, plot: &Plot) {
         let end = self.x(backlog.at);
+        let is_own = |area: &Area| backlog.brokers.contains(&area.broker);
+        let mut seen = plot.areas_at(end - 1);
+        let Some((_, own)) = seen.find(|(it, _)| is_own(it) && it.harm == backlog.harm) else {
+            return;
+        };
+        let own = own.start - MAX_LABEL_LIFT..own.end;
+
+        let style = backlog.harm.look().1;
         let shortest = usize::from(!self.layout.has_long_names);
-        backlog.wordings[shortest..].iter().any(|wording| {
+        for wording in &backlog.wordings[shortest..] {
             let width = style.width(wording);
-            let before = (end - INDENT - width).max(self.layout.axis.start + INDENT);
-            let places = [before, before - width / 2, end + INDENT];
-            self.write_in_plot(style, wording, &places, lines, scale)
-        });
+            let left = (end - INDENT - width).max(self.layout.axis.start + INDENT);
+            let x = left - INDENT..left + width + INDENT / 2;
+            let baselines = self.clear_baselines(plot, &x, &|area| !is_own(area));
+            if let Some(y) = baselines.into_iter().rfind(|y| meet(&style.rows(*y), &own)) {
+                return self.write(style, left, y, wording);
+            }
+        }
     }
 
-    fn draw_note(&mut self, note: &LagNote, lines: &[Outline], scale: &Scale) {
+    /// Writes the longest wording that fits, low in the first of its periods that has room.
+    fn draw_note(&mut self, note: &LagNote, plot: &Plot) {
         let style = Style::WORD.coloured("chart-quiet");
-        note.periods.iter().any(|times| {
-            let x = self.extent(*times);
-            note.wordings.iter().any(|wording| {
-                style.width(wording) + 2 * INDENT <= length(&x)
-                    && self.write_in_plot(style, wording, &[x.start + INDENT], lines, scale)
+        let place = note.wordings.iter().find_map(|wording| {
+            note.periods.iter().find_map(|times| {
+                let period = self.extent(*times);
+                let x = period.start..period.start + style.width(wording) + 2 * INDENT;
+                if period.end < x.end {
+                    return None;
+                }
+                let y = self.clear_baselines(plot, &x, &|_| false).pop()?;
+                Some((x.start + INDENT, y, wording))
             })
         });
-    }
-
-    /// Writes `text` at the first of `places` that has room, as low as it is clear of the `lines`.
-    fn write_in_plot(
-        &mut self,
-        style: Style,
-        text: &str,
-        places: &[i32],
-        lines: &[Outline],
-        scale: &Scale,
-    ) -> bool {
-        let width = style.width(text);
-        let axis = &self.layout.axis;
-        let baselines = scale.y.start - style.rows(0).start..=scale.y.end - FOOT;
-        let place = places.iter().find_map(|&left| {
-            let x = left - INDENT..left + width + INDENT;
-            if x.start < axis.start || axis.end < x.end {
-                return None;
-            }
-            let crossings: Vec<_> = lines.iter().filter_map(|it| it.rows_within(&x)).collect();
-            let is_clear = |y: &i32| {
-                let rows = style.rows(*y);
-                let is_crossed = |line: &Range<i32>| line.start < rows.end && rows.start < line.end;
-                !crossings.iter().any(is_crossed) && self.is_free(&x, &rows)
-            };
-            Some((left, baselines.clone().rfind(is_clear)?))
-        });
-
-        if let Some((x, y)) = place {
-            self.write(style, x, y, text);
+        if let Some((x, y, wording)) = place {
+            self.write(style, x, y, wording);
         }
-        place.is_some()
     }
 }
 

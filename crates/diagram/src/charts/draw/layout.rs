@@ -14,7 +14,7 @@ use super::text::Style;
 use super::{Frame, Heights, length};
 use crate::charts::client::Rank;
 use crate::charts::drawing::{Track, TrackArea};
-use crate::charts::{Charts, Ribbon};
+use crate::charts::{Charts, Form, Ribbon};
 use crate::side::Side;
 use crate::view::Panel;
 
@@ -175,6 +175,7 @@ impl<'a> Layout<'a> {
             chips: i32::from(self.charts.chips.is_some()) * sizes.chips,
             row: i32::from(self.allows_bars()) * sizes.row,
             terms: i32::from(self.needs_terms()) * sizes.terms,
+            plot: sizes.plot.min(self.tallest_plot()),
             ..sizes
         }
     }
@@ -194,7 +195,17 @@ impl<'a> Layout<'a> {
         };
         let has_chips = self.charts.chips.is_some() && spare(least) >= NATURAL.chips;
         let chips = i32::from(has_chips) * NATURAL.chips;
-        Sizes { chips, ..least }.grown(&spare, self.needs_terms())
+        Sizes { chips, ..least }.grown(&spare, self.needs_terms(), self.tallest_plot())
+    }
+
+    /// A plot with nothing but the usual lag leaves its room to the other tracks.
+    fn tallest_plot(&self) -> i32 {
+        let charts = self.charts;
+        if charts.form == Form::Full && charts.runs.iter().all(|run| run.lag.is_plain) {
+            LEAST.plot
+        } else {
+            i32::MAX
+        }
     }
 
     /// Frames of live play share their layout, so they always keep the line for the terms.

@@ -110,7 +110,7 @@ impl Outline {
     }
 
     /// The y at `x`, or `None` beyond the ends of the line.
-    fn y_at(&self, x: Tenths) -> Option<Tenths> {
+    pub fn y_at(&self, x: Tenths) -> Option<Tenths> {
         let next = self.0.partition_point(|point| point.0 < x);
         let (&(right, end), &(left, start)) =
             (self.0.get(next)?, self.0.get(next.checked_sub(1)?)?);

@@ -6,7 +6,7 @@ use highwater_core::kafka::ids::Millis;
 
 use super::layout::{RIBBON_GAP, SPACE};
 use super::text::Style;
-use super::{ChartWriter, INDENT, baseline, rectangle};
+use super::{ChartWriter, INDENT, baseline, length, rectangle};
 use crate::charts::drawing::TrackArea;
 use crate::charts::incidents::LOSS_CLASS;
 use crate::charts::ribbons::{Fact, Fill, Ribbon, Segment};
@@ -16,6 +16,8 @@ use crate::charts::{BROKER_COLOUR_COUNT, Tracks};
 const MIN_SEGMENT_WIDTH: i32 = 3;
 /// The distance between a state's words and those in red after them.
 const LOSS_GAP: i32 = 8;
+/// How many segments on each side of a loss may hold its words. A restart passes through several.
+const MAX_SEGMENTS_TO_LOSS: usize = 3;
 const BROKER_CLASSES: [&str; BROKER_COLOUR_COUNT] = [
     "chart-broker-1",
     "chart-broker-2",
@@ -31,6 +33,8 @@ struct Placed<'a> {
     segment: &'a Segment,
     fill: Fill,
     x: Range<i32>,
+    /// The wordings that hold for all of it, the longest first.
+    phrases: Vec<String>,
 }
 
 impl Placed<'_> {
@@ -58,17 +62,46 @@ impl Placed<'_> {
         }
     }
 
-    /// The ways to word the segment, from all its facts in full down to the first in short.
-    fn phrases(&self) -> Vec<String> {
-        let facts = &self.segment.facts;
-        let mut phrases = Vec::new();
-        for count in (2..=facts.len()).rev() {
-            let full: Vec<&str> = facts[..count].iter().map(Fact::in_full).collect();
-            phrases.push(full.join(" · "));
-        }
-        phrases.extend(facts.iter().take(1).flat_map(|it| it.wordings.clone()));
-        phrases
+    fn loss_style(&self) -> Style {
+        Style::NAME.coloured(if self.is_dark() {
+            "chart-loss-on-leader"
+        } else {
+            LOSS_CLASS
+        })
     }
+
+    fn fitting_phrase(&self) -> Option<&String> {
+        let fits = |phrase: &&String| self.style().width(phrase) <= length(&self.room());
+        self.phrases.iter().find(fits)
+    }
+}
+
+/// The ways to word a segment, from all its facts in full down to the first in short.
+fn phrases(facts: &[Fact]) -> Vec<String> {
+    let mut phrases = Vec::new();
+    for count in (2..=facts.len()).rev() {
+        let full: Vec<&str> = facts[..count].iter().map(Fact::in_full).collect();
+        phrases.push(full.join(" · "));
+    }
+    phrases.extend(facts.iter().take(1).flat_map(|it| it.wordings.clone()));
+    phrases
+}
+
+/// Joins the neighbours that have room only for the same words. If their colours differ, the second
+/// keeps its own, and goes without the words.
+fn join_repeats(placed: &mut Vec<Placed<'_>>) {
+    placed.dedup_by(|next, kept| {
+        if next.fitting_phrase().is_none() || next.fitting_phrase() != kept.fitting_phrase() {
+            return false;
+        }
+        if next.fill != kept.fill {
+            next.phrases.clear();
+            return false;
+        }
+        kept.x.end = next.x.end;
+        kept.phrases.retain(|it| next.phrases.contains(it));
+        true
+    });
 }
 
 pub(super) fn colour_of(ribbon_colour: Option<usize>) -> &'static str {
@@ -149,14 +182,19 @@ impl<'a> ChartWriter<'a> {
                 // A fault that blocks the HW has one colour, although it blocks only from the next send.
                 last.fill = last.fill.max(fill);
             } else if end - reached >= MIN_SEGMENT_WIDTH {
-                let x = reached..end;
-                placed.push(Placed { segment, fill, x });
+                placed.push(Placed {
+                    segment,
+                    fill,
+                    x: reached..end,
+                    phrases: phrases(&segment.facts),
+                });
             } else {
                 continue;
             }
             reached = reached.max(end);
             is_due = false;
         }
+        join_repeats(&mut placed);
         placed
     }
 
@@ -169,7 +207,7 @@ impl<'a> ChartWriter<'a> {
         for group in placed.chunk_by(shares_main) {
             is_worded = false;
             for own in group {
-                is_worded |= self.write_from_start(own.style(), own.room(), y, &own.phrases());
+                is_worded |= self.write_from_start(own.style(), own.room(), y, &own.phrases);
             }
 
             if !is_worded && let Some(main) = group[0].segment.facts.first() {
@@ -180,7 +218,7 @@ impl<'a> ChartWriter<'a> {
 
         if !is_worded && let Some(last) = placed.last() {
             let rest = self.room_after(placed);
-            self.write_from_start(last.style_on_paper(), rest, y, &last.phrases());
+            self.write_from_start(last.style_on_paper(), rest, y, &last.phrases);
         }
     }
 
@@ -195,33 +233,34 @@ impl<'a> ChartWriter<'a> {
         first.is_some_and(|room| self.write_within(style, room, y, words))
     }
 
-    /// Writes a loss in red where it happens, and leaves the longest possible room for the state
-    /// before it.
+    /// Writes a loss in red where it happens, or else in the nearest segment that has room. It leaves
+    /// the longest possible room for that segment's state.
     fn draw_loss(&mut self, placed: &[Placed<'_>], at: Millis, loss: &Fact, y: i32) {
         let Some(x) = self.shown_x(at) else { return };
-        let Some(own) = placed.iter().find(|it| x + MIN_SEGMENT_WIDTH < it.x.end) else {
-            return self.draw_loss_after(placed, loss, y);
-        };
-        let style = Style::NAME.coloured(if own.is_dark() {
-            "chart-loss-on-leader"
-        } else {
-            LOSS_CLASS
-        });
+        let (earlier, later) =
+            placed.split_at(placed.partition_point(|it| it.x.end <= x + MIN_SEGMENT_WIDTH));
 
-        let room = own.room();
-        let phrases = own.phrases().into_iter();
-        let indents = phrases.map(|it| own.style().width(&it) + LOSS_GAP);
-        let has_fitted = indents.chain([0]).any(|indent| {
-            let left = (room.start + indent).max(x + INDENT);
-            self.write_within(style, &(left..room.end), y, &loss.wordings)
+        let has_fitted = later.iter().take(MAX_SEGMENTS_TO_LOSS).any(|own| {
+            let room = own.room();
+            let phrases = own.phrases.iter();
+            let indents = phrases.map(|it| own.style().width(it) + LOSS_GAP);
+            indents.chain([0]).any(|indent| {
+                let left = (room.start + indent).max(x + INDENT);
+                self.write_within(own.loss_style(), &(left..room.end), y, &loss.wordings)
+            })
         });
-        if !has_fitted && own.x == placed[placed.len() - 1].x {
-            self.draw_loss_after(placed, loss, y);
-        }
-    }
-
-    fn draw_loss_after(&mut self, placed: &[Placed<'_>], loss: &Fact, y: i32) {
         let rest = self.room_after(placed);
-        self.write_within(Style::NAME.coloured(LOSS_CLASS), &rest, y, &loss.wordings);
+        let is_at_end = later.len() <= MAX_SEGMENTS_TO_LOSS;
+        let on_paper = Style::NAME.coloured(LOSS_CLASS);
+        if has_fitted || (is_at_end && self.write_within(on_paper, &rest, y, &loss.wordings)) {
+            return;
+        }
+
+        let wordings: Vec<&str> = loss.wordings.iter().map(String::as_str).collect();
+        let before = earlier.iter().chain(later.first()).rev();
+        before.take(MAX_SEGMENTS_TO_LOSS).any(|own| {
+            let room = own.room().start..own.room().end.min(x - INDENT);
+            self.write_right_aligned(own.loss_style(), &room, y, &wordings)
+        });
     }
 }

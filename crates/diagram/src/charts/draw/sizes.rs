@@ -71,7 +71,12 @@ const TERMS_STEP: usize = 3;
 
 impl Sizes {
     /// Shares out the height that `spare` says is left.
-    pub fn grown(self, spare: &dyn Fn(Sizes) -> i32, needs_terms: bool) -> Sizes {
+    pub fn grown(
+        self,
+        spare: &dyn Fn(Sizes) -> i32,
+        needs_terms: bool,
+        tallest_plot: i32,
+    ) -> Sizes {
         let mut sizes = self;
         for (step, (part, most)) in GROWTH.into_iter().enumerate() {
             if step == TERMS_STEP && needs_terms && spare(sizes) >= NATURAL.terms {
@@ -87,6 +92,7 @@ impl Sizes {
             if *size > 0 {
                 *size = most.min(*size + affordable);
             }
+            sizes.plot = sizes.plot.min(tallest_plot);
         }
         sizes
     }

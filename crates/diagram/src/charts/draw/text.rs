@@ -96,39 +96,43 @@ impl ChartWriter<'_> {
         place.is_some()
     }
 
-    /// Writes the first of `wordings` that fits, so that it ends where `x` ends.
+    /// Writes the first of `wordings` that fits, so that it ends where `x` ends. Returns whether there
+    /// was one.
     pub(super) fn write_right_aligned(
         &mut self,
         style: Style,
         x: &Range<i32>,
         y: i32,
         wordings: &[&str],
-    ) {
+    ) -> bool {
         let room = self.free_parts(style, x, y).pop().unwrap_or_default();
-        if let Some(text) = wordings.iter().find(|it| style.width(it) <= length(&room)) {
+        let fitting = wordings.iter().find(|it| style.width(it) <= length(&room));
+        if let Some(text) = fitting {
             self.write(style, room.end - style.width(text), y, text);
         }
+        fitting.is_some()
     }
 
-    /// The parts of `x` in which a text on the baseline `y` keeps its distance from every other.
+    /// The parts of `x` in which a text on the baseline `y` keeps its distance from every other, and
+    /// from the marks.
     pub(super) fn free_parts(&self, style: Style, x: &Range<i32>, y: i32) -> Vec<Range<i32>> {
         let rows = style.rows(y);
-        let texts = self.drawing.texts.iter();
-        let beside = texts.filter(|text| meet(&text.y, &rows));
-        gaps(
-            x.clone(),
-            beside.map(|text| text.x.clone()),
-            style.distance(),
-        )
+        let beside = self.taken().filter(|(_, y)| meet(y, &rows));
+        gaps(x.clone(), beside.map(|(x, _)| x.clone()), style.distance())
     }
 
-    /// Whether no text has been written in an area.
+    /// Whether an area has no text and no mark.
     pub(super) fn is_free(&self, x: &Range<i32>, y: &Range<i32>) -> bool {
-        let mut texts = self.drawing.texts.iter();
-        !texts.any(|text| meet(&text.x, x) && meet(&text.y, y))
+        !self.taken().any(|it| meet(it.0, x) && meet(it.1, y))
+    }
+
+    /// The x and y of every text and mark.
+    pub(super) fn taken(&self) -> impl Iterator<Item = (&Range<i32>, &Range<i32>)> {
+        let texts = self.drawing.texts.iter().map(|text| (&text.x, &text.y));
+        texts.chain(self.marks.iter().map(|(x, y)| (x, y)))
     }
 }
 
-fn meet(a: &Range<i32>, b: &Range<i32>) -> bool {
+pub(super) fn meet(a: &Range<i32>, b: &Range<i32>) -> bool {
     a.start < b.end && b.start < a.end
 }

@@ -3,10 +3,13 @@
 use std::fmt::Write;
 
 use highwater_core::kafka::ids::Millis;
+use highwater_summary::LONG_WAIT;
 
 use super::text::Style;
 use super::{ChartWriter, length};
+use crate::charts::Form;
 use crate::charts::fold::Fold;
+use crate::steps::labels::duration;
 
 /// The least width of the axis for each interval between its ticks.
 const WIDTH_PER_TICK: i32 = 64;
@@ -43,6 +46,7 @@ impl ChartWriter<'_> {
             intervals.unsigned_abs().into(),
         );
 
+        self.draw_run_end(y);
         let to_scale = match &charts.fold {
             Some(fold) => {
                 self.draw_fold(fold, y);
@@ -65,6 +69,21 @@ impl ChartWriter<'_> {
             }
         }
         self.write_path("chart-axis", &path);
+    }
+
+    /// Says so if a finished run goes on after the axis.
+    fn draw_run_end(&mut self, y: i32) {
+        let charts = self.charts;
+        let ends = self
+            .layout
+            .sides
+            .iter()
+            .map(|side| charts.tracks(*side).end);
+        let end = ends.max().unwrap_or_default();
+        if charts.form == Form::Full && end.since(charts.range.1) >= LONG_WAIT {
+            let label = charts.words.run_ends.replace("{time}", &duration(end));
+            self.write_time(self.layout.width, y, &label);
+        }
     }
 
     /// Draws the folded part of the axis dashed, between two break marks and above its duration.

@@ -24,6 +24,8 @@ pub struct BrokerState {
     pub has_restarted: bool,
     /// Whether it is a working member of the ISR that lacks records for a second or more.
     pub is_behind: bool,
+    /// Whether the controller has elected it, but a failure keeps it from taking over.
+    pub is_absent_winner: bool,
     /// How a leader was elected. `None` for the run's first leader.
     pub election: Option<ElectionKind>,
     pub lack: Option<Lack>,
@@ -34,6 +36,7 @@ pub struct BrokerState {
 pub enum Trouble {
     ShutDown,
     Crashed,
+    DiskLost,
     ShuttingDown,
     /// Any other fault. A broker that is `Down` has been so since before the run.
     Fault(BrokerFault),
@@ -52,7 +55,7 @@ impl Trouble {
     /// Whether it stops the broker's work.
     pub(super) fn is_failure(self) -> bool {
         match self {
-            Trouble::ShutDown | Trouble::Crashed => true,
+            Trouble::ShutDown | Trouble::Crashed | Trouble::DiskLost => true,
             Trouble::ShuttingDown => false,
             Trouble::Fault(fault) => !fault.is_slowdown(),
         }
@@ -62,6 +65,7 @@ impl Trouble {
 impl BrokerState {
     fn of(status: &ClusterStatus, broker: BrokerId) -> BrokerState {
         let trouble = match status.fault_of(broker) {
+            _ if status.wiped.contains(broker) => Some(Trouble::DiskLost),
             _ if status.crashed.contains(broker) => Some(Trouble::Crashed),
             _ if status.shut_down.contains(broker) => Some(Trouble::ShutDown),
             Some(fault) if !fault.is_slowdown() => Some(Trouble::Fault(fault)),
@@ -79,6 +83,9 @@ impl BrokerState {
             has_left_isr: false,
             has_restarted: false,
             is_behind: false,
+            is_absent_winner: status.partition.leader == Some(broker)
+                && !status.leaders.contains(broker)
+                && trouble.is_some_and(Trouble::is_failure),
             election: None,
             lack: None,
         }
@@ -100,7 +107,7 @@ impl BrokerState {
         use Trouble::*;
         matches!(
             self.trouble,
-            Some(ShutDown | Crashed | Fault(BrokerFault::Down))
+            Some(ShutDown | Crashed | DiskLost | Fault(BrokerFault::Down))
         )
     }
 
@@ -112,7 +119,7 @@ impl BrokerState {
 
     /// Whether it has a new fault, was elected or has left the ISR.
     pub(super) fn is_turning_from(self, before: BrokerState) -> bool {
-        let leads = |state: BrokerState| state.role == ReplicaRole::Leader;
+        let leads = |it: BrokerState| it.role == ReplicaRole::Leader || it.is_absent_winner;
         let has_fault = self.trouble.is_some_and(|it| it != Trouble::ShuttingDown);
         (has_fault && self.trouble != before.trouble)
             || (leads(self) && !leads(before))
@@ -148,14 +155,20 @@ pub(super) fn periods(
     let mut blocked_with = None;
     let mut term = None;
     let mut was_down = false;
+    let mut led_until = Millis(0);
     divide(changes, timeline.end, |from, to| {
         let mut state = *value_at(&states, from);
         if state.role == ReplicaRole::Leader {
             (state.election, state.lack) =
                 *term.get_or_insert_with(|| term_from(source, broker, from));
+            led_until = to;
         } else {
             term = None;
         }
+        // A leader that fails during its term did take over.
+        let mut elections = index.elections();
+        state.is_absent_winner = state.is_absent_winner
+            && elections.any(|it| it.winner == broker && (led_until..=from).contains(&it.at));
 
         // The elected leader also waits for a stale one, which is in its ISR but does not fetch.
         let is_elected = state.role == ReplicaRole::Leader;

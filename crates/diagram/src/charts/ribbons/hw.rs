@@ -1,9 +1,10 @@
 //! The states of the HW's ribbon: whether the elected leader's HW rises, and why not.
 
 use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis};
-use highwater_summary::{BrokerFault, ClusterStatus, LONG_WAIT, NOTICEABLE, WaitReason};
+use highwater_summary::answer::Period;
+use highwater_summary::{BrokerFault, ClusterStatus, Interval, LONG_WAIT, NOTICEABLE, WaitReason};
 
-use crate::charts::periods::{divide, joined, value_at};
+use crate::charts::periods::{Times, divide, joined, value_at};
 use crate::timeline::{Lane, NoLatency, Span, SpanKind, Timeline};
 use crate::view::Source;
 
@@ -91,110 +92,13 @@ impl Replicas {
 }
 
 pub(super) fn periods(source: &Source<'_>) -> Vec<HwPeriod> {
-    let timeline = source.timeline;
-    let progress = &timeline.progress;
-    let shown = timeline.event_count as u32;
-    let replicas = source
-        .index
-        .spans_until(shown, |status| Some(Replicas::of(status)));
-    let spans = timeline.spans.iter().filter(|span| {
-        matches!(
-            span.kind,
-            SpanKind::NoLeader | SpanKind::BelowMinIsr | SpanKind::HoldsHw
-        )
-    });
-    let spans: Vec<&Span> = spans.collect();
-    let waits = timeline.unreadable.iter();
-    let cut_off: Vec<_> = waits
-        .filter(|it| matches!(it.by, WaitReason::LeaderCutOff(_)))
-        .collect();
-    let rises = Rises::of(timeline);
-    let pauses = rises.pauses();
-    let idle = idle_periods(timeline, rises.shortest_pause);
-
-    let mut changes: Vec<Millis> = replicas.iter().map(|it| it.start).collect();
-    let periods = spans.iter().map(|it| (it.start, it.end));
-    for (start, end) in periods.chain(cut_off.iter().map(|it| (it.start, it.end))) {
-        changes.extend(end.into_iter().chain([start]));
-    }
-    changes.extend(
-        pauses
-            .iter()
-            .chain(&idle)
-            .flat_map(|&(from, to)| [from, to])
-            .filter(|at| *at < timeline.end),
-    );
-    // A single rise between two pauses is a period of its own, in which the HW waits for nothing.
-    changes.extend(pauses.iter().map(|(from, _)| from.plus(Millis(1))));
-    changes.extend(progress.shortages.iter().map(|(at, ..)| *at));
-    changes.extend(progress.producer_targets.iter().map(|(at, _)| *at));
-
-    let state_in = |from: Millis, to: Millis| {
-        let replicas = value_at(&replicas, from);
-        let current = || spans.iter().filter(|span| span.overlaps(from, from));
-        let find = |kind| current().find(|span| span.kind == kind);
-        let is_within = |all: &[(Millis, Millis)]| all.iter().any(|it| it.0 <= from && to <= it.1);
-
-        if find(SpanKind::NoLeader).is_some() {
-            let has_acting_leader = replicas.has_acting_leader;
-            return HwState::NoLeader { has_acting_leader };
-        }
-        let mut waits = cut_off.iter();
-        if replicas.is_cut_off
-            || waits.any(|it| it.start <= from && it.end.is_none_or(|end| from < end))
-        {
-            return HwState::LeaderCutOff;
-        }
-
-        let holders = current().filter_map(|span| match span.lane {
-            Lane::Broker(broker) => Some(broker),
-            _ => None,
-        });
-        let holders: BrokerSet = holders.collect();
-        if !holders.is_empty() {
-            let has_steps = |hold: &&Span| {
-                hold.kind != SpanKind::HoldsHw
-                    || rises.any_inside(hold.start, hold.end.unwrap_or(timeline.end))
-            };
-            let is_slowed = holders.minus(&replicas.slow).is_empty()
-                || (holders.minus(&replicas.failed) == holders && current().all(has_steps));
-            return if is_slowed {
-                HwState::SlowedBy(holders)
-            } else {
-                HwState::WaitsFor(holders)
-            };
-        }
-
-        // Before Kafka 3.7, the HW goes on rising below min ISR unless `acks=all` stops the writes.
-        let shortage = progress.shortages.iter().rfind(|(at, ..)| *at <= from);
-        if let (Some(span), Some(&(_, have, min))) = (find(SpanKind::BelowMinIsr), shortage)
-            && !rises.any_inside(span.start, span.end.unwrap_or(timeline.end))
-        {
-            return HwState::TooFewInSync { have, min };
-        }
-
-        match progress
-            .producer_targets
-            .iter()
-            .rfind(|(at, _)| *at <= from)
-        {
-            _ if !is_within(&pauses) => HwState::Rising,
-            Some(&(_, target))
-                if replicas.stale.contains(target)
-                    && !is_within(&idle)
-                    && !rises.any(from, from) =>
-            {
-                HwState::ProducerAtStaleLeader(target)
-            }
-            _ => HwState::Still,
-        }
-    };
+    let history = HwHistory::of(source);
 
     // Once the ISR has lacked a replica, its full size is worth a count too.
-    let is_counted = replicas.iter().any(|it| !it.by.is_isr_full);
-    let periods = divide(changes.into_iter(), timeline.end, |from, to| {
-        let state = state_in(from, to);
-        let replicas = value_at(&replicas, from);
+    let is_counted = history.replicas.iter().any(|it| !it.by.is_isr_full);
+    let periods = divide(history.changes(), source.timeline.end, |from, to| {
+        let state = history.state_in(from, to);
+        let replicas = value_at(&history.replicas, from);
         let has_count = match state {
             HwState::Rising | HwState::Still => is_counted,
             HwState::WaitsFor(_) | HwState::SlowedBy(_) => !replicas.is_isr_full,
@@ -202,12 +106,142 @@ pub(super) fn periods(source: &Source<'_>) -> Vec<HwPeriod> {
         };
         (state, has_count.then_some(replicas.in_sync))
     });
-    rises.judge(periods)
+    history.rises.judge(periods)
+}
+
+/// Everything that decides the HW's state, over time.
+struct HwHistory<'a> {
+    timeline: &'a Timeline,
+    replicas: Vec<Interval<Replicas>>,
+    /// The periods without a leader or below min ISR, and those in which a follower holds the HW.
+    spans: Vec<&'a Span>,
+    /// The waits of records for a leader that is cut off.
+    cut_off: Vec<Period>,
+    rises: Rises<'a>,
+    pauses: Vec<Times>,
+    idle: Vec<Times>,
+}
+
+impl<'a> HwHistory<'a> {
+    fn of(source: &Source<'a>) -> HwHistory<'a> {
+        use SpanKind::{BelowMinIsr, HoldsHw, NoLeader};
+
+        let Source {
+            timeline, index, ..
+        } = *source;
+        let shown = timeline.event_count as u32;
+        let spans = timeline.spans.iter();
+        let waits = timeline.unreadable.iter();
+        let cut_off = waits.filter(|it| matches!(it.by, WaitReason::LeaderCutOff(_)));
+        let rises = Rises::of(timeline);
+        HwHistory {
+            timeline,
+            replicas: index.spans_until(shown, |status| Some(Replicas::of(status))),
+            spans: spans
+                .filter(|it| matches!(it.kind, NoLeader | BelowMinIsr | HoldsHw))
+                .collect(),
+            cut_off: cut_off.map(|it| it.period()).collect(),
+            pauses: rises.pauses(),
+            idle: idle_periods(timeline, rises.shortest_pause),
+            rises,
+        }
+    }
+
+    /// The times at which the state can change.
+    fn changes(&self) -> impl Iterator<Item = Millis> {
+        let progress = &self.timeline.progress;
+        let mut changes: Vec<Millis> = self.replicas.iter().map(|it| it.start).collect();
+        changes.extend(progress.shortages.iter().map(|(at, ..)| *at));
+        changes.extend(progress.producer_targets.iter().map(|(at, _)| *at));
+
+        let periods = self.spans.iter().map(|it| (it.start, it.end));
+        for (start, end) in periods.chain(self.cut_off.iter().map(|it| (it.start, it.end))) {
+            changes.extend(end.into_iter().chain([start]));
+        }
+        let quiet = self.pauses.iter().chain(&self.idle);
+        let edges = quiet.flat_map(|&(from, to)| [from, to]);
+        changes.extend(edges.filter(|at| *at < self.timeline.end));
+        // A single rise between two pauses is a period of its own, in which the HW waits for nothing.
+        changes.extend(self.pauses.iter().map(|(from, _)| from.plus(Millis(1))));
+        changes.into_iter()
+    }
+
+    /// The state between two adjacent [changes](HwHistory::changes).
+    fn state_in(&self, from: Millis, to: Millis) -> HwState {
+        let replicas = value_at(&self.replicas, from);
+        if self.spans_at(from, SpanKind::NoLeader).next().is_some() {
+            let has_acting_leader = replicas.has_acting_leader;
+            return HwState::NoLeader { has_acting_leader };
+        }
+        if replicas.is_cut_off || self.cut_off.iter().any(|it| it.contains(from)) {
+            return HwState::LeaderCutOff;
+        }
+        if let Some(state) = self.hold_at(from).or_else(|| self.shortage_at(from)) {
+            return state;
+        }
+
+        let is_within = |all: &[Times]| all.iter().any(|it| it.0 <= from && to <= it.1);
+        let mut targets = self.timeline.progress.producer_targets.iter();
+        match targets.rfind(|(at, _)| *at <= from) {
+            _ if !is_within(&self.pauses) => HwState::Rising,
+            Some(&(_, target))
+                if replicas.stale.contains(target)
+                    && !is_within(&self.idle)
+                    && !self.rises.any(from, from) =>
+            {
+                HwState::ProducerAtStaleLeader(target)
+            }
+            _ => HwState::Still,
+        }
+    }
+
+    /// The state while followers hold the HW back.
+    fn hold_at(&self, at: Millis) -> Option<HwState> {
+        let holds = || self.spans_at(at, SpanKind::HoldsHw);
+        let holders = holds().filter_map(|span| match span.lane {
+            Lane::Broker(broker) => Some(broker),
+            _ => None,
+        });
+        let holders: BrokerSet = holders.collect();
+        if holders.is_empty() {
+            return None;
+        }
+
+        let replicas = value_at(&self.replicas, at);
+        let are_all_slow = holders.minus(&replicas.slow).is_empty();
+        let has_none_failed = holders.minus(&replicas.failed) == holders;
+        if are_all_slow || (has_none_failed && holds().all(|it| self.rises_during(it))) {
+            Some(HwState::SlowedBy(holders))
+        } else {
+            Some(HwState::WaitsFor(holders))
+        }
+    }
+
+    /// The state below min ISR. Before Kafka 3.7, the HW goes on rising unless `acks=all` stops the
+    /// writes.
+    fn shortage_at(&self, at: Millis) -> Option<HwState> {
+        let span = self.spans_at(at, SpanKind::BelowMinIsr).next()?;
+        let mut shortages = self.timeline.progress.shortages.iter();
+        let &(_, have, min) = shortages.rfind(|(since, ..)| *since <= at)?;
+        (!self.rises_during(span)).then_some(HwState::TooFewInSync { have, min })
+    }
+
+    fn spans_at(&self, at: Millis, kind: SpanKind) -> impl Iterator<Item = &'a Span> {
+        let all = self.spans.iter().copied();
+        all.filter(move |span| span.kind == kind && span.overlaps(at, at))
+    }
+
+    /// Ignores the rises that come with the change of the ISR at either end.
+    fn rises_during(&self, span: &Span) -> bool {
+        let end = span.end.unwrap_or(self.timeline.end);
+        self.rises
+            .any(span.start.plus(NOTICEABLE), end.since(NOTICEABLE))
+    }
 }
 
 /// The periods longer than `shortest` in which the producer has no send in progress. A send that
 /// never left the producer does not count.
-fn idle_periods(timeline: &Timeline, shortest: Millis) -> Vec<(Millis, Millis)> {
+fn idle_periods(timeline: &Timeline, shortest: Millis) -> Vec<Times> {
     let mut gaps = Vec::new();
     let mut busy_until = Millis(0);
     let sends = timeline.sends.iter();
@@ -238,7 +272,7 @@ impl Rises<'_> {
         }
     }
 
-    fn pauses(&self) -> Vec<(Millis, Millis)> {
+    fn pauses(&self) -> Vec<Times> {
         let starts = [Millis(0)].into_iter().chain(self.times.iter().copied());
         let gaps = starts.zip(self.times.iter().copied().chain([self.end]));
         gaps.filter(|(from, to)| to.since(*from) > self.shortest_pause)
@@ -248,11 +282,6 @@ impl Rises<'_> {
     fn any(&self, from: Millis, to: Millis) -> bool {
         let next = self.times.get(self.times.partition_point(|at| *at < from));
         next.is_some_and(|at| *at <= to)
-    }
-
-    /// Ignores the rises that come with the change of the ISR at either end.
-    fn any_inside(&self, from: Millis, to: Millis) -> bool {
-        self.any(from.plus(NOTICEABLE), to.since(NOTICEABLE))
     }
 
     /// Counts a brief rest as part of a rise beside it, and calls a period rising only if it has one.

@@ -138,6 +138,13 @@ fn broker_facts(state: BrokerState, text: &Text) -> Vec<Fact> {
         ReplicaRole::Down | ReplicaRole::Unassigned => None,
     };
     let trouble = state.trouble.map(|trouble| trouble_fact(trouble, text));
+    if state.is_absent_winner {
+        let elected = [say!(text, ChartAbsentWinner), say!(text, ChartElected)];
+        return [Fact::notable(elected)]
+            .into_iter()
+            .chain(trouble)
+            .collect();
+    }
     let elr = state
         .is_in_elr
         .then(|| say!(text, StoryInElr))
@@ -151,6 +158,7 @@ fn trouble_fact(trouble: Trouble, text: &Text) -> Fact {
     let word = match trouble {
         Trouble::ShutDown => say!(text, ClusterShutDown),
         Trouble::Crashed => say!(text, ClusterCrashed),
+        Trouble::DiskLost => say!(text, ChartDiskLost),
         Trouble::ShuttingDown => say!(text, TimelineShuttingDown),
         Trouble::Fault(fault) => fault_label(text, fault),
     };

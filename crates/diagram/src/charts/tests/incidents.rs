@@ -59,7 +59,7 @@ fn a_stalled_follower_is_elected_and_the_healthy_one_drops_its_copies() {
         "new leader",
         "dropped its 11 copies",
         "16 waiting records acked",
-        "17 waiting records become readable",
+        "17 waiting records reach the consumer",
     ] {
         assert!(says(&drawing, words), "{words}");
     }
@@ -73,6 +73,30 @@ fn a_truncation_of_records_that_are_sent_again_is_no_loss() {
         "at 5.2s pause-fetch 2 / at 11.2s kill 1 / at 12s resume-fetch 2",
     );
     assert_eq!(losses(&charts, 3), [""; 0]);
+}
+
+#[test]
+fn a_lost_disk_and_a_handover_to_a_dead_broker_are_named() {
+    assert_eq!(
+        ribbon(&incident("", "at 5.2s wipe 3"), 3)[2],
+        "disk lost · left the ISR"
+    );
+
+    let charts = incident("", "at 5.2s kill 2 / at 7.2s stop 1");
+    assert_eq!(ribbon(&charts, 2)[2], "elected, but cannot lead · crashed");
+    let led = ribbon(&incident("", "at 5.2s kill 1"), 1);
+    assert!(!led.concat().contains("elected"), "{led:?}");
+}
+
+#[test]
+fn neighbours_with_room_only_for_the_same_word_say_it_once() {
+    let charts = incident("", "at 5.2s kill 3");
+    for width in (320..1_400).step_by(40) {
+        assert!(
+            find(&natural(&charts, width), "crashed").len() <= 1,
+            "{width}"
+        );
+    }
 }
 
 #[test]
@@ -266,17 +290,21 @@ fn with_acks_0_the_producers_dots_are_sends() {
 }
 
 #[test]
-fn records_become_readable_while_the_consumer_is_cut_off() {
+fn a_consumer_that_is_cut_off_has_no_dot_until_it_reads_again() {
+    let inside = |charts: &Charts| {
+        let reads = &charts.runs[0].reads;
+        let (from, to) = reads.bands[0].times;
+        let band = from.plus(Millis(100))..to.since(Millis(100));
+        reads.dots.iter().filter(|it| band.contains(&it.at)).count()
+    };
+    assert_eq!(
+        inside(&incident("", "at 7.2s isolate 1 / at 42.2s heal 1")),
+        0
+    );
+
     let charts = incident("", "at 10s cut consumer 1 / at 25s heal-all");
     let reads = &charts.runs[0].reads;
-    let [Band { times, released }] = reads.bands[..] else {
-        panic!("one band");
-    };
-    let inside = reads
-        .dots
-        .iter()
-        .filter(|it| (times.0..times.1).contains(&it.at));
-    assert!(inside.count() >= 30 && released.is_none());
+    assert!(inside(&charts) == 0 && reads.bands[0].released >= Some(30));
     assert_matches!(reads.labels[..], [Label::Delay(_)]);
     assert_eq!(facts(&charts)[1].len(), 1);
 }
@@ -316,7 +344,10 @@ fn the_time_axis_covers_the_incident_unless_it_is_given() {
         [None, Some(0.0), None]
     );
 
+    assert!(natural(&late, 700).markup().contains("the run ends at 3"));
+
     let healthy = long("").charts(&text);
+    assert!(!natural(&healthy, 700).markup().contains("the run ends"));
     assert!(healthy.range.0 == Millis(0) && healthy.range.1 >= Millis(299_000));
 
     let range = (Millis(0), Millis(200_000));

@@ -96,6 +96,14 @@ fn the_scale_is_round_and_ignores_a_lag_that_is_too_brief_to_be_drawn() {
 }
 
 #[test]
+fn a_replica_outside_the_isr_is_cut_at_the_top_and_its_label_gives_the_count() {
+    let charts = incident("", "at 2.2s stop 3");
+    assert_eq!(charts.axes().lag, 20);
+    let backlog = &charts.runs[0].lag.backlogs[0];
+    assert!(backlog.records > 20 && says(&natural(&charts, 1_100), &backlog.wordings[0]));
+}
+
+#[test]
 fn a_former_leader_has_no_lag_until_it_fetches_again() {
     let charts = incident("", "at 8.2s kill 1 / at 30.2s start 1");
     assert_eq!(follower(&charts, 1).following[0].0.0 / 1_000, 30);
@@ -108,7 +116,7 @@ fn a_followers_line_goes_on_dashed_while_it_is_down() {
     assert_eq!(follower(&charts, 3).lags.hw.at(Millis(27_100)), 39);
     assert_eq!(
         words(&charts),
-        ["broker 3: 38 not copied", "HW 1 behind is normal"]
+        ["broker 3: 38 not copied", "learns the HW one fetch late"]
     );
 
     let drawing = natural(&charts, 1_000);

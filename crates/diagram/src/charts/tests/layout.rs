@@ -37,7 +37,7 @@ pub(super) fn front_page_with(toggles: &str) -> String {
     format!("set client=java {toggles}\n{}", steps.join("\n"))
 }
 
-fn compared(scripts: [&str; 2], names: [&str; 2], text: &Text) -> Charts {
+pub(super) fn compared(scripts: [&str; 2], names: [&str; 2], text: &Text) -> Charts {
     let runs = scripts.map(Finished::of);
     let sources = [0, 1].map(|index| Source {
         name: names[index].to_owned(),

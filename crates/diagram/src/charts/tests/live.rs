@@ -10,7 +10,7 @@ use super::*;
 const END: Millis = Millis(40_000);
 
 /// The frame of one run, or of two compared runs.
-fn frame(runs: &[&Finished], ms: u64) -> Charts {
+pub(super) fn frame(runs: &[&Finished], ms: u64) -> Charts {
     let timelines: Vec<_> = runs.iter().map(|it| it.timeline_at(ms)).collect();
     let sides = runs.iter().zip(&timelines);
     let sources: Vec<_> = sides

@@ -97,6 +97,28 @@ impl<'a> Client<'a> {
         wanted.map(|fate| fate.records).sum()
     }
 
+    /// The time of a record's mark. A band's outage of reads delays it, or hides it while it lasts.
+    fn marked_at(&self, fate: &Fate) -> Option<Millis> {
+        let (at, now) = (fate.served?, self.drawn.now());
+        let mut outages = self.drawn.summary.outages.reads.iter().map(|it| it.period);
+        let outage = outages.find(|it| self.service == Service::Reads && it.contains(at));
+        let mut bands = self.track.bands.iter().map(|band| band.times);
+        let band = bands.find(|&(from, to)| from <= at && (at < to || to == now));
+
+        let Some((outage, (_, band_end))) = outage.zip(band) else {
+            return Some(at);
+        };
+        match outage.end.filter(|end| *end <= now) {
+            Some(end) => {
+                let read = self.drawn.summary.index.next_read(end);
+                let soon = read.filter(|at| *at <= now.min(end.plus(LONG_WAIT)));
+                Some(soon.unwrap_or(end).min(band_end))
+            }
+            None if self.drawn.is_live() && now.since(outage.start) < LONG_WAIT => Some(at),
+            None => fate.is_lost.then_some(at),
+        }
+    }
+
     /// Each served record has a dot, which is a cross if it is lost. Each failed send has a mark.
     fn check_marks(&self) -> Result<(), String> {
         let ClientTrack { dots, failures, .. } = self.track;
@@ -105,7 +127,9 @@ impl<'a> Client<'a> {
             counts.entry((dot.at, dot.is_lost)).or_default()[0] += dot.records;
         }
         for fate in &self.fates {
-            let Some(at) = fate.served else { continue };
+            let Some(at) = self.marked_at(fate) else {
+                continue;
+            };
             counts.entry((at, fate.is_lost)).or_default()[1] += fate.records;
         }
         if let Some((key, [drawn, real])) = counts.iter().find(|(_, [a, b])| a != b) {
@@ -317,9 +341,12 @@ impl<'a> Client<'a> {
         for band in &self.track.bands {
             let (start, end) = band.times;
             let is_near = |at: Millis| at.0.abs_diff(end.0) <= NOTICEABLE.0;
-            let has_waited = |it: &Fate| it.sent < end && it.wait() >= Some(NOTICEABLE);
-            let most = self.count(|it| has_waited(it) && it.served.is_some_and(is_near));
-            let least = self.count(|it| it.served == Some(end) && it.wait() >= Some(LONG_WAIT));
+            let most = self.count(|it| {
+                let marked = self.marked_at(it).filter(|at| is_near(*at));
+                it.sent < end && marked.is_some_and(|at| at.since(it.sent) >= NOTICEABLE)
+            });
+            let least =
+                self.count(|it| self.marked_at(it) == Some(end) && end.since(it.sent) >= LONG_WAIT);
             let is_true = match band.released {
                 Some(records) => (least.max(2)..=most).contains(&records),
                 None => least < 2 || end.since(start) < LONG_WAIT || end == self.drawn.now(),

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use highwater_core::kafka::broker::{Broker, Process};
 use highwater_core::kafka::context::Context;
-use highwater_core::kafka::event::{Event, EventKind, LinkState, Stop};
+use highwater_core::kafka::event::{Event, EventKind, Incident, LinkState, Stop};
 use highwater_core::kafka::ids::{BrokerId, BrokerSet, Millis};
 use highwater_core::kafka::map::Map;
 use highwater_core::kafka::message::Node;
@@ -26,6 +26,7 @@ pub enum Tag {
     InElr,
     ShutDown,
     Crashed,
+    DiskLost,
     Down,
     Frozen,
     CutOff,
@@ -119,6 +120,7 @@ struct Past {
     is_clean_stop: Map<BrokerId, bool>,
     is_paused: Map<Node, bool>,
     registered: BrokerSet,
+    wiped: BrokerSet,
     latencies: Map<(Node, Node), Millis>,
 }
 
@@ -141,6 +143,15 @@ impl Past {
                     if !is_bounce {
                         self.registered.remove(broker);
                     }
+                }
+                EventKind::Incident {
+                    broker,
+                    what: Incident::DiskWiped,
+                } => {
+                    self.wiped.insert(broker);
+                }
+                EventKind::BrokerStarted { broker, .. } => {
+                    self.wiped.remove(broker);
                 }
                 EventKind::BrokerRegistered { broker, .. } => {
                     self.registered.insert(broker);
@@ -183,6 +194,7 @@ fn broker_tags(
         tags.extend(worst_fault(simulation, broker, replicas, past));
     } else {
         tags.push(match past.is_clean_stop.get(&id) {
+            _ if past.wiped.contains(id) => Tag::DiskLost,
             Some(true) => Tag::ShutDown,
             Some(false) => Tag::Crashed,
             None => Tag::Down,

@@ -50,6 +50,7 @@ fn tags_of(state: BrokerState) -> Tags {
     let trouble = state.trouble.map(|trouble| match trouble {
         Trouble::ShutDown => Tag::ShutDown,
         Trouble::Crashed => Tag::Crashed,
+        Trouble::DiskLost => Tag::DiskLost,
         Trouble::ShuttingDown => Tag::ShuttingDown,
         Trouble::Fault(fault) => match fault {
             BrokerFault::Down => Tag::Down,
