@@ -109,6 +109,26 @@ pub struct Label {
     /// The rest of the label, in plain text. It may be empty.
     pub rest: String,
     pub records: Option<RecordRange>,
+    pub meaning: Meaning,
+}
+
+/// The trouble that a label in Story tells of, so that checks need not read its words.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+pub enum Meaning {
+    #[default]
+    Other,
+    LostRecords,
+    /// Lost records of the `start` section.
+    LostOffsets,
+    LostMarker,
+    Duplicates,
+    /// An outage of the cell's client, which may begin or end in this row.
+    Outage {
+        begins: bool,
+        ends: bool,
+        /// Whether the label says that the client works again.
+        resumes: bool,
+    },
 }
 
 /// The style of a label's emphasized part: either styled text, or text in a rounded box.
@@ -225,6 +245,10 @@ impl RunCells {
 }
 
 impl Label {
+    pub(crate) fn meaning(self, meaning: Meaning) -> Label {
+        Label { meaning, ..self }
+    }
+
     /// The whole label as plain text: `strong`, then `rest`.
     pub fn text(&self) -> String {
         format!("{} {}", self.strong, self.rest).trim().to_owned()

@@ -239,24 +239,6 @@ pub const EXPERIMENTS: &[Experiment] = &[
         generators::occasional_sends,
         views::check_story_completeness,
     ),
-    experiment(
-        "durations",
-        5,
-        generators::random,
-        views::durations::check_durations,
-    ),
-    experiment(
-        "durations in incidents",
-        21,
-        generators::occasional_sends,
-        views::durations::check_durations,
-    ),
-    experiment(
-        "durations at any send rate",
-        29,
-        generators::any_send_rate,
-        views::durations::check_durations,
-    ),
     experiment("tracks", 7, generators::random, views::charts::check_tracks),
     experiment(
         "tracks in incidents",
@@ -325,11 +307,6 @@ pub const EXPERIMENTS: &[Experiment] = &[
     under_traffic("findings under traffic", 5, findings::check_findings),
     under_traffic("roles under traffic", 41, views::check_broker_roles),
     under_traffic("stories under traffic", 13, views::check_story_completeness),
-    under_traffic(
-        "durations under traffic",
-        23,
-        views::durations::check_durations,
-    ),
     under_traffic("tracks under traffic", 17, views::charts::check_tracks),
     under_traffic("live screens", 11, views::live::check_live_screen),
     under_traffic("present causes", 19, views::live::check_present_causes),

@@ -1,11 +1,10 @@
 //! Checks the Story, Steps, Charts and Messages views of a run against the simulator's state and
 //! the run's summary.
 //!
-//! The checks read what a user sees: each cell's line style and background, and its English text.
+//! The checks read what a user sees: each cell's line style and background, and its labels.
 //! Charts is checked in its typed model instead.
 
 pub mod charts;
-pub mod durations;
 mod lags;
 pub mod live;
 pub mod records;
@@ -73,10 +72,6 @@ impl ViewInputs {
     }
 
     fn story(&self) -> Story {
-        self.cropped_story(None)
-    }
-
-    fn cropped_story(&self, range: Option<(Millis, Millis)>) -> Story {
         let ViewInputs {
             run,
             verdict,
@@ -92,7 +87,7 @@ impl ViewInputs {
             verdict,
             impact,
         };
-        Story::new(&[source], range, None, Parts::ALL, &Text::english())
+        Story::new(&[source], None, None, Parts::ALL, &Text::english())
     }
 
     fn messages(&self) -> Diagram {

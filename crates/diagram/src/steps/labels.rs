@@ -18,7 +18,7 @@ use highwater_i18n::{Arg, Text, say};
 use highwater_summary::losses::UnnamedLoss;
 use highwater_summary::{BrokerFault, Election, ElectionKind, PartitionChange, RunIndex};
 
-use super::{Label, Tone};
+use super::{Label, Meaning, Tone};
 use crate::timeline::{LatencyRange, Mark, MarkKind, NoLatency, Span, SpanKind};
 use crate::view::Source;
 
@@ -154,11 +154,11 @@ pub fn describe_transaction_wait(text: &Text, index: &RunIndex, n: u32, at: Mill
 /// Labels the loss of log entries that have no record name, such as "✕ #5–7 lost" or "✕ COMMIT
 /// lost".
 pub fn unnamed_loss_label(text: &Text, loss: UnnamedLoss) -> Label {
-    let name = match loss {
-        UnnamedLoss::Offsets(from, end) => offset_names(text, from..end),
-        UnnamedLoss::Marker { commit } => marker_name(commit),
+    let (name, meaning) = match loss {
+        UnnamedLoss::Offsets(from, end) => (offset_names(text, from..end), Meaning::LostOffsets),
+        UnnamedLoss::Marker { commit } => (marker_name(commit), Meaning::LostMarker),
     };
-    strong_label(Tone::Lost, say!(text, TimelineLost, records = name))
+    strong_label(Tone::Lost, say!(text, TimelineLost, records = name)).meaning(meaning)
 }
 
 /// Names records of a `start` section by their offsets, as in "#4" or "#5–7".

@@ -25,7 +25,7 @@ use crate::steps::labels::{
     duration, format_latency_range, label, offset_names, plain_label, strong_label,
     unnamed_loss_label,
 };
-use crate::steps::{Label, Tone};
+use crate::steps::{Label, Meaning, Tone};
 use crate::timeline::{Lane, LatencyRange, Mark, MarkKind, NoLatency};
 
 /// The shortest latency that is worth showing for a failed write or a newly readable record.
@@ -113,6 +113,7 @@ fn has_offline_copy(
 struct RecordGroup {
     records: Vec<u64>,
     waits: Option<LatencyRange>,
+    meaning: Meaning,
 }
 
 impl RecordGroup {
@@ -168,6 +169,7 @@ impl RecordGroup {
         [lost, offline].map(|records| RecordGroup {
             records,
             waits: None,
+            meaning: Meaning::LostRecords,
         })
     }
 
@@ -186,7 +188,8 @@ impl RecordGroup {
     /// acked" and "in 4 ms". Returns `None` for an empty group.
     fn to_label(&self, text: &Text, tone: Tone, key: Key, suffix: &str) -> Option<Label> {
         let names = [(slot::records, Arg::RecordList(&self.records))];
-        (!self.records.is_empty()).then(|| label(tone, text.fill(key, &names), suffix.to_owned()))
+        let words = (!self.records.is_empty()).then(|| text.fill(key, &names))?;
+        Some(label(tone, words, suffix.to_owned()).meaning(self.meaning))
     }
 
     fn format_notable_latency(&self) -> Option<String> {
@@ -250,7 +253,10 @@ fn consumer_labels(context: &SceneContext<'_>, cluster: &Cluster) -> Vec<Label> 
     let group = |wanted: fn(&MarkKind) -> bool| RecordGroup::of(context, Lane::Consumer, &wanted);
     let read = group(|kind| matches!(kind, MarkKind::Read(..)));
     let readable = group(|kind| matches!(kind, MarkKind::Readable(_)));
-    let duplicated = group(|kind| *kind == MarkKind::Duplicated);
+    let duplicated = RecordGroup {
+        meaning: Meaning::Duplicates,
+        ..group(|kind| *kind == MarkKind::Duplicated)
+    };
     let [lost, offline] = RecordGroup::lost_and_offline(context, cluster, Lane::Consumer);
 
     let delay = readable.describe_hidden_time(text);
@@ -285,7 +291,8 @@ fn consumer_labels(context: &SceneContext<'_>, cluster: &Cluster) -> Vec<Label> 
                 }) =>
             {
                 let records = offset_names(text, from..end);
-                labels.push(strong_label(Tone::Lost, say!(text, StoryOffline, records)));
+                let label = strong_label(Tone::Lost, say!(text, StoryOffline, records));
+                labels.push(label.meaning(Meaning::LostOffsets));
             }
             MarkKind::LostUnnamed(loss) => labels.push(unnamed_loss_label(text, loss)),
             _ => {}

@@ -13,7 +13,7 @@ use super::context::{SceneContext, serves_clients};
 use super::takeover::Takeover;
 use super::waits::describe_wait;
 use crate::steps::labels::{duration, plain_label, strong_label};
-use crate::steps::{Label, Tone};
+use crate::steps::{Label, Meaning, Tone};
 
 /// Iterates over the outages of `service` that overlap a row, and last at least a second. While the
 /// user has a question to answer, it skips unfinished outages, which could reveal the answer.
@@ -165,11 +165,16 @@ fn outage_label(
         words = say!(text, TimelineDetail, a = words, b = reason);
     }
 
-    Some(match (begins, ends) {
+    let label = match (begins, ends) {
         (false, true) => plain_label(words),
         (_, false) if is_endless => strong_label(Tone::Severe, words),
         _ => strong_label(Tone::Wait, words),
-    })
+    };
+    Some(label.meaning(Meaning::Outage {
+        begins,
+        ends,
+        resumes: ends && !begins && resumes,
+    }))
 }
 
 /// For a scene that opens when writes or reads resume, explains why they had stopped.

@@ -201,8 +201,7 @@ fn supports_outage(history: &History<'_>, finding: &OutageFinding) -> Option<boo
         OutageFinding::OutageAtRefresh { broker, .. } => {
             history.partition_at(history.end()).leader != Some(*broker)
         }
-        // These are durations and predictions. `claims` and `views::durations` test those by
-        // measuring and by running on.
+        // These are durations and predictions. `claims` tests those by measuring and by running on.
         OutageFinding::Outage { .. }
         | OutageFinding::Waited { .. }
         | OutageFinding::Durations(..)
@@ -311,8 +310,7 @@ fn supports_note(history: &History<'_>, finding: &NoteFinding) -> Option<bool> {
             partition.is_reassigning() && brokers.minus(&partition.isr) == *brokers
         }
         NoteFinding::ControllerDown { .. } => history.was_controller_down(history.end()),
-        // These are durations and predictions. `claims` and `views::durations` test those by
-        // measuring and by running on.
+        // These are durations and predictions. `claims` tests those by measuring and by running on.
         NoteFinding::Latency { .. } | NoteFinding::NoOutage => return None,
         // These restate a result of the core or the fields of an event, and infer no actor.
         NoteFinding::MarkerRejected(_) | NoteFinding::TransactionOpen { .. } => return None,

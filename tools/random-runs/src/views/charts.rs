@@ -62,8 +62,8 @@ pub fn check_bars(case: &Case) -> Result<u64, String> {
 
     clients::check_bars(&drawn, Service::Writes)?;
     clients::check_bars(&drawn, Service::Reads)?;
-    lag_track::check_bars(&drawn, &lags.periods)?;
-    Ok((views.verdict.records.len() + lags.periods.len()) as u64)
+    lag_track::check_bars(&drawn, &lags)?;
+    Ok((views.verdict.records.len() + lags.len()) as u64)
 }
 
 fn charts_of(views: &ViewInputs) -> Charts {

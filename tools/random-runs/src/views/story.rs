@@ -6,7 +6,7 @@ use highwater_core::kafka::event::EventKind;
 use highwater_core::kafka::ids::Millis;
 use highwater_core::kafka::settings::{Acks, FetchMode};
 use highwater_core::sim::Run;
-use highwater_diagram::steps::Label;
+use highwater_diagram::steps::{Label, Meaning};
 use highwater_diagram::story::{Role, Story, StoryRow};
 use highwater_i18n::impact::duration;
 use highwater_summary::answer::Data;
@@ -30,39 +30,25 @@ pub fn check_story_completeness(case: &Case) -> Result<u64, String> {
         return Ok(0);
     }
 
-    let all: Vec<String> = story
-        .rows
-        .iter()
-        .flat_map(|row| client_labels(row))
-        .collect();
-    let is_loss = |label: &String| {
-        label.contains(" lost") || label.ends_with(" gone") || label.ends_with(" offline")
+    let with_meaning = |meaning| {
+        let all = story.rows.iter().flat_map(|row| client_labels(row));
+        all.filter(move |label| label.meaning == meaning)
     };
     let lost = views.summary.answer.data.lost_records().iter().copied();
-    check_records_in_labels("losses", all.iter().filter(|label| is_loss(label)), lost)?;
+    check_records_in_labels("losses", with_meaning(Meaning::LostRecords), lost)?;
 
-    let duplicated = views
-        .verdict
-        .records
-        .iter()
-        .filter(|record| record.duplicated);
-    let duplicates = all.iter().filter(|label| label.ends_with(" duplicated"));
-    check_records_in_labels(
-        "duplicates",
-        duplicates,
-        duplicated.map(|record| record.record),
-    )?;
+    let records = views.verdict.records.iter();
+    let duplicated = records.filter(|it| it.duplicated).map(|it| it.record);
+    check_records_in_labels("duplicates", with_meaning(Meaning::Duplicates), duplicated)?;
 
-    let initial = all.iter().filter(|label| label.starts_with("✕ #"));
-    if initial.count() != views.verdict.lost_initial.len() {
+    let initial: Vec<_> = with_meaning(Meaning::LostOffsets).collect();
+    if initial.len() != views.verdict.lost_initial.len() {
         return Err(format!(
-            "the story has other losses of earlier records: {all:?}"
+            "the story has other losses of earlier records: {initial:?}"
         ));
     }
 
-    let has_marker = all
-        .iter()
-        .any(|label| ["✕ COMMIT lost", "✕ ABORT lost"].contains(&&**label));
+    let has_marker = with_meaning(Meaning::LostMarker).next().is_some();
     match views.summary.answer.data {
         // `Data::Lost` does not say whether a transaction marker was lost too, so the story may
         // show one or not.
@@ -71,7 +57,7 @@ pub fn check_story_completeness(case: &Case) -> Result<u64, String> {
         ref data => return Err(format!("the story disagrees on a lost marker: {data:?}")),
     }
     for row in &story.rows {
-        if (row.heading.role == Role::Loss) != client_labels(row).any(|label| is_loss(&label)) {
+        if (row.heading.role == Role::Loss) != client_labels(row).any(is_loss) {
             return Err(format!(
                 "the colour of row {} contradicts it",
                 row.heading.number
@@ -81,12 +67,17 @@ pub fn check_story_completeness(case: &Case) -> Result<u64, String> {
 
     check_resumed_writes(&views, &story)?;
     let outages = &views.summary.outages;
-    let writes = check_story_shows_outages(&views.run, &story, "writes", &outages.writes)?;
-    let reads = check_story_shows_outages(&views.run, &story, "reads", &outages.paused_reads)?;
-    let problems = all
-        .iter()
-        .filter(|label| is_loss(label) || label.ends_with(" duplicated"));
+    let shows = |service, all| check_story_shows_outages(&views.run, &story, service, all);
+    let writes = shows(Service::Writes, &outages.writes)?;
+    let reads = shows(Service::Reads, &outages.paused_reads)?;
+    let all = story.rows.iter().flat_map(|row| client_labels(row));
+    let problems = all.filter(|it| is_loss(it) || it.meaning == Meaning::Duplicates);
     Ok(writes + reads + problems.count() as u64)
+}
+
+fn is_loss(label: &Label) -> bool {
+    use Meaning::{LostMarker, LostOffsets, LostRecords};
+    matches!(label.meaning, LostRecords | LostOffsets | LostMarker)
 }
 
 /// Checks that neither the story nor the summary lets writes resume while a send would wait a second
@@ -123,9 +114,11 @@ fn check_resumed_writes(views: &ViewInputs, story: &Story) -> Result<(), String>
         let length = duration(outage.length());
         let all = summary.outages.long_outages(Service::Writes);
         let alike = all.filter(|it| duration(it.length()) == length).count();
-        let words = format!("resume after {length}");
         let labels = story.rows.iter().flat_map(|row| &row.producer.labels);
-        let labels = labels.filter(|label| label.text().replace('\u{a0}', " ").ends_with(&words));
+        let labels = labels.filter(|label| {
+            matches!(label.meaning, Meaning::Outage { resumes: true, .. })
+                && gives_length(label, outage.length())
+        });
         let resumes = labels.count() >= alike
             || !summary
                 .outages
@@ -141,12 +134,12 @@ fn check_resumed_writes(views: &ViewInputs, story: &Story) -> Result<(), String>
     Ok(())
 }
 
-/// Checks the story's outages of `name` ("writes" or "reads") against the `outages` of 1 s or more,
+/// Checks the story's outages of `service` against the `outages` of 1 s or more,
 /// by first row, last row and duration. Returns the number of outages shown.
 fn check_story_shows_outages(
     run: &Run,
     story: &Story,
-    name: &str,
+    service: Service,
     outages: &[ServiceOutage],
 ) -> Result<u64, String> {
     let number_at = |at: Millis| story.rows.partition_point(|row| row.start.at <= at).max(1);
@@ -164,7 +157,7 @@ fn check_story_shows_outages(
     let expected = long.map(|ServiceOutage { period, .. }| {
         let end = period
             .end
-            .map(|end| (last_rows(end), duration(end.since(period.start))));
+            .map(|end| (last_rows(end), end.since(period.start)));
         // A send that left a moment before the fault starts the outage, but the fault's row tells it.
         let row_at = |at| story.rows[number_at(at) - 1].start.at;
         (
@@ -175,25 +168,24 @@ fn check_story_shows_outages(
     let expected: Vec<_> = expected.collect();
 
     // Like `expected`, this has the time of each outage's first row and, if it ends, its last row
-    // and length. `check_story_rows` tells apart the rows of one millisecond.
+    // and label. `check_story_rows` tells apart the rows of one millisecond.
     let mut shown = Vec::new();
     for row in &story.rows {
-        for label in client_labels(row).map(|label| label.replace('\u{a0}', " ")) {
-            let Some((words, length)) = read_outage_label(&label, name) else {
+        let cell = match service {
+            Service::Writes => &row.producer,
+            Service::Reads => &row.consumer,
+        };
+        for label in &cell.labels {
+            let Meaning::Outage { begins, ends, .. } = label.meaning else {
                 continue;
             };
-            let end = length.map(|length| (row.heading.number, length.to_owned()));
-            let continues = ["resume", "still", "were"]
-                .iter()
-                .any(|it| words.contains(it));
-            // "writes stay stopped" can be the first label of an outage that never ends, or a later
-            // one.
+            let end = ends.then_some((row.heading.number, label));
             match shown.last_mut() {
-                Some((_, open @ None)) if continues || words.contains("stay") => *open = end,
-                _ if !continues => shown.push((row.start.at, end)),
+                _ if begins => shown.push((row.start.at, end)),
+                Some((_, open @ None)) => *open = end,
                 _ => {
                     return Err(format!(
-                        "a row continues an outage that none began: {label}"
+                        "a row continues an outage that none began: {label:?}"
                     ));
                 }
             }
@@ -204,7 +196,9 @@ fn check_story_shows_outages(
     let agrees = pairs.all(|(shown, expected)| {
         expected.0.contains(&shown.0)
             && match (&shown.1, &expected.1) {
-                (Some((row, length)), Some((rows, right))) => rows.contains(row) && length == right,
+                (Some((row, label)), Some((rows, length))) => {
+                    rows.contains(row) && gives_length(label, *length)
+                }
                 (shown, expected) => shown.is_none() && expected.is_none(),
             }
     });
@@ -212,45 +206,30 @@ fn check_story_shows_outages(
         Ok(shown.len() as u64)
     } else {
         Err(format!(
-            "the story has other outages of {name}: {shown:?}, not {expected:?}"
+            "the story has other outages of {service:?}: {shown:?}, not {expected:?}"
         ))
     }
 }
 
-/// The words and the duration of a label that tells of an outage of `name`.
-fn read_outage_label<'a>(label: &'a str, name: &str) -> Option<(&'a str, Option<&'a str>)> {
-    let is_outage = |words: &&str| words.contains("stop") || words.contains("resume");
-    let words = label.strip_prefix(name).filter(is_outage)?;
-    // A reason can follow a colon, and its "for" introduces no duration.
-    let words = words.split_once(": ").map_or(words, |(state, _)| state);
-    let length = words.split_once(" for ").or(words.split_once(" after "));
-    Some((words, length.map(|(_, length)| length)))
+fn gives_length(label: &Label, length: Millis) -> bool {
+    let words = label.text().replace('\u{a0}', " ");
+    words.ends_with(&format!(" {}", duration(length)))
 }
 
-/// The durations that a story gives to the outages of `name`.
-pub(super) fn outage_lengths(story: &Story, name: &str) -> impl Iterator<Item = String> {
-    let labels = story.rows.iter().flat_map(|row| client_labels(row));
-    labels.filter_map(move |label| {
-        let label = label.replace('\u{a0}', " ");
-        Some(read_outage_label(&label, name)?.1?.to_owned())
-    })
-}
-
-fn client_labels(row: &StoryRow) -> impl Iterator<Item = String> {
-    let both = row.producer.labels.iter().chain(&row.consumer.labels);
-    both.map(Label::text)
+fn client_labels(row: &StoryRow) -> impl Iterator<Item = &Label> {
+    row.producer.labels.iter().chain(&row.consumer.labels)
 }
 
 /// Checks that `labels` list the `expected` records: "m1, m3–m5" lists 1, 3, 4 and 5. A list
 /// shortened with "more" may omit some.
 fn check_records_in_labels<'a>(
     kind: &str,
-    labels: impl Iterator<Item = &'a String>,
+    labels: impl Iterator<Item = &'a Label>,
     expected: impl Iterator<Item = u64>,
 ) -> Result<(), String> {
     let mut named = BTreeSet::new();
     let mut is_shortened = false;
-    for word in labels.flat_map(|label| label.split([' ', ','])) {
+    for word in labels.flat_map(|label| label.strong.split([' ', ','])) {
         let number = |name: &str| name.strip_prefix('m')?.parse::<u64>().ok();
         let (first, last) = word.split_once('–').unwrap_or((word, word));
         if let (Some(first), Some(last)) = (number(first), number(last)) {
