@@ -20,6 +20,19 @@ export const settle = (page: Page): Promise<void> =>
     for (let frame = 0; frame < 3; frame++) await new Promise(requestAnimationFrame);
   });
 
+/** Takes an embedded step to its end, and calls `look` at every stop. A question gets its last choice. */
+export async function walkToEnd(inside: FrameLocator, look: () => Promise<void>): Promise<void> {
+  const choice = inside.locator(".question input:enabled:visible").last();
+  const next = continueButton(inside).or(submitButton(inside)).filter({ visible: true }).first();
+  for (;;) {
+    await inside.locator("body").evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
+    await look();
+    if (!(await next.count())) return;
+    if (await choice.count()) await choice.check();
+    await next.click();
+  }
+}
+
 /** Expects the subject, the decision line, the sentence and the main button to be wholly on the screen, and none to cover another. */
 export async function expectSentenceOnScreen(page: Page): Promise<void> {
   const place = `${page.url()}: ${await sentence(page).innerText()}`;

@@ -3,12 +3,12 @@ import { execFileSync } from "node:child_process";
 import { readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import type { Locator, Page } from "@playwright/test";
-import { expect, fits, post, test, widget } from "../helpers/blog";
-import { showFigure } from "../helpers/gallery";
+import { expect, fits, height, post, test, toggle, widget } from "../helpers/blog";
+import { figureIds, showFigure } from "../helpers/gallery";
 import { open, ready } from "../helpers/page";
 import { button, openBuilder, openShare, snippetOf } from "../helpers/share";
 import { layoutShift } from "../helpers/shift";
-import { continueButton, sentence } from "../helpers/walkthrough";
+import { continueButton, sentence, walkToEnd } from "../helpers/walkthrough";
 import { holdWasm } from "../helpers/wasm";
 
 const PUBLIC = "https://lab.example/kafka/";
@@ -167,7 +167,42 @@ test("a walkthrough is copied from the gallery, and plays in a post @phone", asy
   }
 });
 
+test("a reader lowers the lag limit of the gallery's stalled follower, and the post stays in place @phone", async ({ page, site, isMobile }) => {
+  await openGallery(page);
+  await page.goto(site.put("/", post((await copyFigure(page, "stalled-follower")) + BELOW, COLUMN)));
+  await fits(page);
+  const inside = widget(page);
+  const reserved = await height(page);
+
+  for (const [limit, outage] of [["10 s", "10.9"], ["5 s", "5.9"], ["2.5 s", "3.4"]]) {
+    await toggle(inside, "replica.lag.time.max.ms", limit).click();
+    await expect(inside.getByRole("slider", { name: /^Charts/ })).toContainText(new RegExp(`stopped for ${outage}\\ss`));
+    if (!isMobile) await expect(inside.locator("svg text").filter({ hasText: `replica.lag.time.max.ms = ${limit}` })).toBeVisible();
+    await fits(page);
+    expect(await height(page), limit).toBe(reserved);
+  }
+});
+
 for (const language of ["en", "ko", "zh"]) {
+  test(`no walkthrough of the gallery moves its post, in ${language} @phone`, async ({ page, site }) => {
+    await page.emulateMedia({ reducedMotion: "reduce" });
+    await openGallery(page, language);
+    const snippets = [];
+    for (const id of (await figureIds(page)).filter((it) => it.startsWith("walk-"))) snippets.push({ id, code: await copyFigure(page, id) });
+
+    for (const { id, code } of snippets) {
+      await page.goto(site.put("/", post(code + BELOW, COLUMN)));
+      const inside = widget(page);
+      await ready(inside);
+      const reserved = Number(/height="(\d+),(\d+)"/.exec(code)?.[(page.viewportSize()?.width ?? 0) < 660 ? 2 : 1]);
+      let tallest = 0;
+      await walkToEnd(inside, async () => {
+        tallest = Math.max(tallest, await inside.locator("body").evaluate((body) => Math.ceil(body.getBoundingClientRect().height)));
+      });
+      expect.soft(tallest, `${id} ${language}`).toBe(reserved);
+    }
+  });
+
   test(`the ready breakable figure has Play and every broker's buttons on its first screen, in ${language} @mobile`, async ({ page, site }) => {
     await page.setViewportSize({ width: 390, height: 664 });
     await openGallery(page, language);

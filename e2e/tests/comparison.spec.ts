@@ -104,6 +104,13 @@ test("the sentence of a live comparison is whole, above its clusters", async ({ 
   }
 });
 
+test("Story and Steps name two runs that are alike", async ({ page }) => {
+  for (const view of ["story", "steps"]) {
+    await open(page, `?script=produce&b.min.isr=1&view=${view}&v=1`);
+    await expect(page.getByText("A: min.insync.replicas=2 and B: min.insync.replicas=1 are the same in these rows").first()).toBeVisible();
+  }
+});
+
 test("every view and Full verdict name the runs @phone", async ({ page }) => {
   await open(page, "?scenario=two-restarts&version=0.10&b.version=0.11&v=1");
   for (const tab of ["Story", "Charts", "Steps", "Messages", "Details"]) {

@@ -64,7 +64,7 @@ fn NoEffectNote(no_effect: NoEffect) -> impl IntoView {
 
     view! {
         <p class="verdict-note">
-            <b>{say!(text, NoEffectTitle)}</b>" "{text.fill(no_effect.reason, &[])}" "{offer}
+            <b>{text.fill(no_effect.title, &[])}</b>" "{text.fill(no_effect.reason, &[])}" "{offer}
         </p>
     }
 }

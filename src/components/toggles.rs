@@ -1,13 +1,13 @@
 //! The switches for the four main settings: `acks`, `min.insync.replicas`, unclean leader election
-//! and ELR.
+//! and ELR. A figure can add `replica.lag.time.max.ms`.
 
 use std::sync::Arc;
 
 use highwater_core::kafka::settings::Settings;
 use highwater_diagram::side::Side;
 use highwater_i18n::say;
-use highwater_lab::session::{Command, RunResult};
-use highwater_lab::toggle::{Toggle, value_label};
+use highwater_lab::session::{Command, RunResult, Session};
+use highwater_lab::toggle::Toggle;
 use highwater_summary::trial::SettingsChange;
 use leptos::prelude::*;
 
@@ -15,6 +15,10 @@ use super::segmented::Segmented;
 use super::term::Term;
 use crate::i18n::use_text;
 use crate::store::use_lab;
+
+/// In the context of a figure: the session that its author published.
+#[derive(Clone, Copy)]
+pub struct Published(pub StoredValue<Session>);
 
 /// The toggles of run A or run B.
 #[component]
@@ -29,10 +33,10 @@ pub fn Toggles(
     #[prop(optional)]
     names_run: bool,
 ) -> impl IntoView {
-    let is_shown = |toggle: &Toggle| which.as_ref().is_none_or(|which| which.contains(toggle));
-    let controls = Toggle::ALL
+    let which = which.unwrap_or(Toggle::ALL.into());
+    let controls = Toggle::IN_FIGURES
         .into_iter()
-        .filter(is_shown)
+        .filter(|toggle| which.contains(toggle))
         .map(|toggle| view! { <LabToggle toggle side /> });
 
     let lab = use_lab();
@@ -94,12 +98,20 @@ pub fn ToggleControl(
     let value = Signal::from(Memo::new(move |_| {
         shown_value(toggle, run.get().script.settings())
     }));
-    let values = Memo::new(move |_| toggle.values(&run.get().run.scenario.settings));
+    let published = use_context::<Published>();
+    let values = Memo::new(move |_| {
+        let run = run.get();
+        let settings = &run.run.scenario.settings;
+        match published {
+            Some(it) => toggle.values_in_figure(settings, &it.0.read_value().scenario().settings),
+            None => toggle.values(settings),
+        }
+    });
     let options = Signal::derive(move || {
         values
             .get()
             .into_iter()
-            .map(|value| (value.clone(), value_label(text, &value)))
+            .map(|value| (value.clone(), toggle.value_label(text, &value)))
             .collect()
     });
 
@@ -108,6 +120,7 @@ pub fn ToggleControl(
         Toggle::MinIsr => "min-isr",
         Toggle::Unclean => "unclean-election",
         Toggle::Elr => "elr",
+        Toggle::LagLimit => "lag-limit",
     };
 
     let note = move || {

@@ -33,7 +33,7 @@ use crate::components::run_warnings::RunWarnings;
 use crate::components::running_cluster::RunningCluster;
 use crate::components::timelines::charts::HasChips;
 use crate::components::timelines::scroll;
-use crate::components::toggles::Toggles;
+use crate::components::toggles::{Published, Toggles};
 use crate::components::verdict::Verdict;
 use crate::i18n::{Localized, use_language, use_run_text, use_text};
 use crate::store::use_lab;
@@ -53,6 +53,7 @@ pub fn EmbedPage(
     widget: Widget,
 ) -> impl IntoView {
     provide_context(widget.lab);
+    provide_context(Published(widget.original));
     widget.connect();
     let language = use_language();
 

@@ -5,7 +5,7 @@ use highwater_core::kafka::event::EventKind;
 use highwater_core::kafka::settings::Acks;
 use highwater_core::sim::Run;
 use highwater_i18n::Key;
-use highwater_summary::{ElectionKind, RunIndex};
+use highwater_summary::{ElectionKind, RunIndex, Service};
 
 use crate::session::run_result::RunResult;
 use crate::toggle::Toggle;
@@ -14,6 +14,8 @@ use crate::toggle::Toggle;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct NoEffect {
     pub toggle: Toggle,
+    /// The translation key of the title, which admits that close durations differ.
+    pub title: Key,
     /// The translation key of the reason.
     pub reason: Key,
 }
@@ -26,15 +28,30 @@ impl NoEffect {
             && !before.run.cut_off
             && !after.run.cut_off
             && before.answer().first_difference(after.answer()).is_none();
-        is_same.then(|| NoEffect {
+        if !is_same {
+            return None;
+        }
+
+        let is_exact = [Service::Writes, Service::Reads]
+            .into_iter()
+            .all(|service| {
+                let [old, new] = [before, after].map(|it| it.answer().interruption(service));
+                old.has_same_duration(new)
+            });
+        Some(NoEffect {
             toggle,
-            reason: choose_reason(toggle, before, after),
+            title: if is_exact {
+                Key::NoEffectTitle
+            } else {
+                Key::NoEffectTitleClose
+            },
+            reason: choose_reason(toggle, before, after)?,
         })
     }
 }
 
 /// Picks the most specific reason that applies. The last arm of each toggle is its general one.
-fn choose_reason(toggle: Toggle, before: &RunResult, after: &RunResult) -> Key {
+fn choose_reason(toggle: Toggle, before: &RunResult, after: &RunResult) -> Option<Key> {
     let settings = &after.run.scenario.settings;
     let indexes = [before.index(), after.index()];
     let changes = || indexes.into_iter().flat_map(RunIndex::partition_changes);
@@ -48,7 +65,7 @@ fn choose_reason(toggle: Toggle, before: &RunResult, after: &RunResult) -> Key {
         .chain(indexes.map(|index| &index.last().partition))
         .all(|partition| partition.isr.len() >= largest_min as usize);
 
-    match toggle {
+    Some(match toggle {
         Toggle::Acks if records.is_empty() => Key::NoEffectNoRecords,
         Toggle::Acks if acks_used(&before.run).eq(acks_used(&after.run)) => Key::NoteAcks,
         Toggle::Acks
@@ -72,7 +89,8 @@ fn choose_reason(toggle: Toggle, before: &RunResult, after: &RunResult) -> Key {
         Toggle::Unclean => Key::NoEffectSafeLeader,
         Toggle::Elr if elected(ElectionKind::FromElr) => Key::NoEffectElection,
         Toggle::Elr => Key::NoEffectElrUnused,
-    }
+        Toggle::LagLimit => return None,
+    })
 }
 
 /// The `acks` of each `send()` call. It can differ from the setting, because a script step may

@@ -179,7 +179,7 @@ impl FigureSpec {
             let parts = FigurePart::of(views).filter(|part| self.parts.has(*part) == shown);
             parts.map(FigurePart::name).collect::<Vec<_>>().join(",")
         };
-        let controls: Vec<_> = Toggle::ALL
+        let controls: Vec<_> = Toggle::IN_FIGURES
             .into_iter()
             .filter(|toggle| self.controls.contains(toggle))
             .map(control_name)

@@ -1,13 +1,15 @@
-//! The four settings that are always on screen.
+//! The four settings that are always on screen, and the one that a figure can add.
 
+use highwater_core::kafka::ids::Millis;
 use highwater_core::kafka::release::{Feature, Version};
 use highwater_core::kafka::settings::Settings;
 use highwater_core::scenario::{Scenario, names};
+use highwater_i18n::impact::duration;
 use highwater_i18n::{Text, prevention, say};
 use highwater_summary::trial::SettingsChange;
 use serde::{Deserialize, Serialize};
 
-/// One of the four main settings.
+/// A setting with a few values to choose from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Toggle {
     /// The producer's `acks`: how many replicas must have a record before it is acknowledged.
@@ -19,13 +21,25 @@ pub enum Toggle {
     Unclean,
     /// `eligible.leader.replicas`: whether ELR (KIP-966) is enabled.
     Elr,
+    /// `replica.lag.time.max.ms`: how long a follower may lag and stay in the ISR. Only a figure
+    /// that lists it has this toggle.
+    LagLimit,
 }
 
 impl Toggle {
     /// The four toggles, in display order.
     pub const ALL: [Toggle; 4] = [Toggle::Acks, Toggle::MinIsr, Toggle::Unclean, Toggle::Elr];
 
-    /// Finds a toggle by the name or alias of its setting.
+    /// The toggles that a figure's `controls` can list, in display order.
+    pub const IN_FIGURES: [Toggle; 5] = [
+        Toggle::Acks,
+        Toggle::MinIsr,
+        Toggle::Unclean,
+        Toggle::Elr,
+        Toggle::LagLimit,
+    ];
+
+    /// Finds one of the four toggles by the name or alias of its setting.
     pub fn from_name(name: &str) -> Option<Toggle> {
         let name = names::find(name)?.name;
         Toggle::ALL.into_iter().find(|toggle| toggle.name() == name)
@@ -47,13 +61,14 @@ impl Toggle {
             Toggle::MinIsr => "min.insync.replicas",
             Toggle::Unclean => "unclean.leader.election.enable",
             Toggle::Elr => "eligible.leader.replicas",
+            Toggle::LagLimit => "replica.lag.time.max.ms",
         }
     }
 
     /// The short name that labels the toggle on screen.
     pub fn label(self, text: &Text) -> String {
         match self {
-            Toggle::Acks | Toggle::MinIsr => self.name().to_owned(),
+            Toggle::Acks | Toggle::MinIsr | Toggle::LagLimit => self.name().to_owned(),
             Toggle::Unclean => say!(text, SettingUnclean),
             Toggle::Elr => "ELR".to_owned(),
         }
@@ -69,14 +84,14 @@ impl Toggle {
         let words = self.describe(text, settings);
         match self {
             Toggle::Unclean => words.to_ascii_lowercase(),
-            Toggle::Acks | Toggle::MinIsr | Toggle::Elr => words,
+            _ => words,
         }
     }
 
     /// Whether the scenario's Kafka release and controller read this setting.
     pub fn exists_in(self, settings: &Settings) -> bool {
         match self {
-            Toggle::Acks | Toggle::MinIsr => true,
+            Toggle::Acks | Toggle::MinIsr | Toggle::LagLimit => true,
             // An old follower also reads it, to choose between truncating and exiting.
             Toggle::Unclean => {
                 settings.rules.reads_unclean_config() || settings.rules.exits_rather_than_truncate
@@ -100,7 +115,7 @@ impl Toggle {
             return false;
         };
         match self {
-            Toggle::Acks | Toggle::Unclean => false,
+            Toggle::Acks | Toggle::Unclean | Toggle::LagLimit => false,
             // The toggle always offers a minimum of 1, which any ISR with a member meets.
             Toggle::MinIsr => !start.elr.is_empty() && !start.isr.is_empty(),
             Toggle::Elr => !start.elr.is_empty(),
@@ -126,6 +141,33 @@ impl Toggle {
                     .map(|n| n.to_string())
                     .collect()
             }
+            Toggle::LagLimit => {
+                let limit = settings.replica_lag_time_max.0;
+                let mut values = [4, 2, 1]
+                    .map(|part| limit.div_ceil(part).to_string())
+                    .to_vec();
+                values.dedup();
+                values
+            }
+        }
+    }
+
+    /// Like [`Toggle::values`], in a figure whose author chose the `original` settings. The lag
+    /// limit's values stay those of the original, unless the post has set another.
+    pub fn values_in_figure(self, settings: &Settings, original: &Settings) -> Vec<String> {
+        let published = self.values(original);
+        if self == Toggle::LagLimit && published.contains(&self.value(settings)) {
+            published
+        } else {
+            self.values(settings)
+        }
+    }
+
+    /// One of [`Toggle::values`] as the toggle shows it.
+    pub fn value_label(self, text: &Text, value: &str) -> String {
+        match value.parse() {
+            Ok(ms) if self == Toggle::LagLimit => duration(Millis(ms)),
+            _ => value_label(text, value),
         }
     }
 
@@ -136,6 +178,7 @@ impl Toggle {
             Toggle::MinIsr => "four-toggles",
             Toggle::Unclean => "state-e",
             Toggle::Elr => "input-elr",
+            Toggle::LagLimit => "stalled-follower",
         }
     }
 }
@@ -183,6 +226,19 @@ mod tests {
         assert_eq!(required("set version=0.10"), only_elr);
         assert_eq!(required("set version=3.9"), only_elr);
         assert_eq!(required("set version=4.0 elr=off"), [None; 4]);
+    }
+
+    #[test]
+    fn the_lag_limit_offers_the_authors_value_a_half_and_a_quarter() {
+        let settings = |ms: u64| {
+            let script = format!("set replica.lag.time.max.ms={ms}");
+            parse(&script).unwrap().settings
+        };
+        let values = |ms| Toggle::LagLimit.values_in_figure(&settings(ms), &settings(10_000));
+        for ms in [10_000, 2_500] {
+            assert_eq!(values(ms), ["2500", "5000", "10000"]);
+        }
+        assert_eq!(values(30_000), ["7500", "15000", "30000"]);
     }
 
     #[test]

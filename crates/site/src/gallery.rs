@@ -7,7 +7,7 @@ mod walkthrough;
 
 use std::fs;
 
-use anyhow::{Context, Result, ensure};
+use anyhow::{Context, Result};
 use highwater_i18n::Locale;
 use highwater_lab::snippet::gallery_picture_path;
 use highwater_lessons::content::Lesson;
@@ -46,7 +46,7 @@ pub fn write(site: &Site, lessons: &[Vec<Lesson>]) -> Result<Vec<String>> {
     Ok(pictures)
 }
 
-/// Replaces each `<!-- figure ID -->` in the locale's example blog post with the HTML that embeds
+/// Replaces each line `<!-- figure ID -->` of the locale's example blog post with the HTML that embeds
 /// that gallery figure.
 fn insert_example_post_figures(
     site: &Site,
@@ -54,17 +54,20 @@ fn insert_example_post_figures(
     figures: &[GalleryFigure],
 ) -> Result<()> {
     let path = format!("embed-examples/{}/index.html", locale.folder());
-    let mut post =
+    let source =
         fs::read_to_string(site.path(&path)).with_context(|| format!("cannot read {path}"))?;
-    for figure in figures {
-        let marker = format!("<!-- figure {} -->", figure.id);
-        post = post.replace(&marker, &figure.embed(site::text(locale), SITE_ROOT).code());
-    }
 
-    ensure!(
-        !post.contains("<!-- figure"),
-        "{path} names a figure that {} lacks",
-        figure::FILE
-    );
+    let mut post = String::new();
+    for line in source.lines() {
+        let marker = line.strip_prefix("<!-- figure ");
+        if let Some(id) = marker.and_then(|rest| rest.strip_suffix(" -->")) {
+            let figure = figures.iter().find(|figure| figure.id == id);
+            let figure = figure.with_context(|| format!("{path}: {} lacks {id}", figure::FILE))?;
+            post += &figure.embed(site::text(locale), SITE_ROOT).code();
+        } else {
+            post += line;
+        }
+        post.push('\n');
+    }
     site.write(&path, post)
 }

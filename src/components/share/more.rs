@@ -7,7 +7,6 @@ use highwater_i18n::{Locale, say};
 use highwater_lab::link::widget::PredictionKind;
 use highwater_lab::question::default_prompt;
 use highwater_lab::snippet::FigureKind;
-use highwater_lab::toggle::Toggle;
 use leptos::prelude::*;
 
 use super::fields::{Checkbox, Dropdown, EmbedFormCheckbox, EmbedFormTextField};
@@ -116,7 +115,8 @@ fn DiagramOptions() -> impl IntoView {
             .collect_view()
     };
 
-    let toggles = Toggle::ALL.map(|toggle| {
+    let offered = form.with_untracked(|it| it.offered_toggles(&share.session.read_value()));
+    let toggles = offered.into_iter().map(|toggle| {
         let checked = Signal::derive(move || form.read().figure.controls.contains(&toggle));
         let on_change = move |on: bool| {
             let controls = &mut form.write().figure.controls;

@@ -9,11 +9,13 @@ mod row;
 use std::sync::Arc;
 
 use highwater_diagram::part::{FigurePart, Parts};
+use highwater_diagram::side::Side;
 use highwater_diagram::story::{Role, Story};
 use highwater_diagram::view::{Panel, TimelineOptions};
 use highwater_i18n::{Text, say};
 use highwater_lab::figure::SceneTitles;
 use highwater_lab::session::playback::Progress;
+use highwater_lab::session::run_names::run_name;
 use highwater_lab::session::{Command, views};
 use leptos::html::Div;
 use leptos::prelude::*;
@@ -185,6 +187,7 @@ pub fn StoryView(
     let legend = view! { <Legend entries is_main=true /> };
 
     view! {
+        {names_runs.then(|| view! { <AlikeRuns story /> })}
         <div
             class="timelines-scroll story"
             class:st-tight=state.folding.is_tight
@@ -224,6 +227,20 @@ pub fn StoryView(
         } else {
             legend.into_any()
         }}
+    }
+}
+
+/// Names the runs of a comparison that share every row, and so would look like one run.
+#[component]
+fn AlikeRuns(story: Memo<Arc<Story>>) -> impl IntoView {
+    let lab = use_lab();
+    let text = use_text();
+    move || {
+        let is_shared = story.read().rows.iter().all(|it| it.heading.side.is_none());
+        (is_shared && lab.run_b.read().is_some()).then(|| {
+            let [a, b] = Side::BOTH.map(|side| lab.with_content(|it| run_name(text, it, side)));
+            view! { <p class="run-key">{say!(text, TimelineNoDifference, a, b)}</p> }
+        })
     }
 }
 

@@ -74,7 +74,7 @@ pub fn root_classes(widget: Widget, root: NodeRef<Main>) -> Memo<String> {
     let has_tiles = options.figure.answer == AnswerLength::Full;
     // A table and a running cluster have layouts of their own.
     let is_replay = widget.outcomes.read_value().is_none() && !options.figure.has_buttons();
-    let has_all_toggles = options.figure.controls.len() == Toggle::ALL.len();
+    let has_all_toggles = options.figure.controls.len() >= Toggle::ALL.len();
     let has_timelines = is_replay && parts.has_any(&[PartView::Timelines]);
     let has_cluster = is_replay && parts.has(FigurePart::Cluster);
     let has_two_diagrams = has_cluster && options.figure.has_timelines_or_messages();

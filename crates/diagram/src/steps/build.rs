@@ -50,10 +50,12 @@ impl Steps {
             row.sides.truncate(1);
         }
 
-        let shared_name = match (sources.len(), differing.is_empty()) {
-            (1, _) => String::new(),
-            (_, true) => say!(text, TimelineNoDifference),
-            (_, false) => say!(text, TimelineCommon),
+        let shared_name = match sources {
+            [a, b] if differing.is_empty() => {
+                say!(text, TimelineNoDifference, a = a.name, b = b.name)
+            }
+            [a, b] => say!(text, TimelineCommon, a = a.name, b = b.name),
+            _ => String::new(),
         };
         let shared = vec![build_heading(shared_name, sources, &lanes, text)];
         let own = sources

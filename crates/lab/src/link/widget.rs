@@ -165,8 +165,7 @@ impl WidgetOptions {
 /// A toggle's name in the `controls` attribute.
 pub fn control_name(toggle: Toggle) -> &'static str {
     match toggle {
-        Toggle::Acks => "acks",
-        Toggle::MinIsr => "min.insync.replicas",
+        Toggle::Acks | Toggle::MinIsr | Toggle::LagLimit => toggle.name(),
         Toggle::Unclean => "unclean",
         Toggle::Elr => "elr",
     }
@@ -391,10 +390,11 @@ fn set_attribute(options: &mut WidgetOptions, name: &str, word: &str) -> Result<
             options.figure.parts = options.figure.parts.without(hidden);
         }
         "controls" => {
-            let names = Toggle::ALL.map(control_name);
+            let names = Toggle::IN_FIGURES.map(control_name);
             options.figure.controls.clear();
             for word in split_list(word).filter(|word| *word != "none") {
-                match Toggle::from_name(word) {
+                let mut toggles = Toggle::IN_FIGURES.into_iter();
+                match toggles.find(|toggle| full_name(word) == Some(toggle.name())) {
                     Some(toggle) => options.figure.controls.push(toggle),
                     None => reject_attribute(options, name, word, Expected::Words(names.into())),
                 }

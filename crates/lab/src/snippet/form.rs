@@ -346,6 +346,19 @@ impl EmbedForm {
         self.kind != FigureKind::Table && !self.kind.is_lesson()
     }
 
+    /// The toggles that the author can give the figure: the four, and the lag limit if the run's list
+    /// names it or the figure already has it.
+    pub fn offered_toggles(&self, session: &Session) -> Vec<Toggle> {
+        let answer = session.result().answer();
+        let timeouts = answer.explain(answer.main_part()).list.timeouts();
+        let is_offered = |toggle: &Toggle| {
+            Toggle::ALL.contains(toggle)
+                || self.figure.controls.contains(toggle)
+                || timeouts.iter().any(|it| it.setting == toggle.name())
+        };
+        Toggle::IN_FIGURES.into_iter().filter(is_offered).collect()
+    }
+
     /// The parts of the figure that the author can hide, given the other options.
     pub fn hideable_parts(&self, session: &Session) -> Vec<FigurePart> {
         let parts = self.figure.parts;

@@ -112,7 +112,7 @@ pub(super) fn default_toggles(session: &Session) -> Vec<Toggle> {
             || match toggle {
                 Toggle::Unclean => matters_after_flip(toggle, Toggle::Elr),
                 Toggle::Elr => matters_after_flip(toggle, Toggle::Unclean),
-                Toggle::Acks | Toggle::MinIsr => false,
+                _ => false,
             };
         if matters {
             toggles.push(toggle);

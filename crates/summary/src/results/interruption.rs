@@ -27,6 +27,20 @@ pub enum Interruption {
 }
 
 impl Interruption {
+    /// Whether the tiles give the same duration or time, to the tenth of a second that they show.
+    pub fn has_same_duration(self, other: Interruption) -> bool {
+        let tenths = |interruption| {
+            let shown = match interruption {
+                Interruption::Ended(delay) => delay.length(),
+                Interruption::Stopped(delay) | Interruption::Ahead(delay) => delay?.length(),
+                Interruption::StoppedSince(at) | Interruption::NothingNewSince(at) => at,
+                _ => return None,
+            };
+            Some(shown.0.saturating_add(50) / 100)
+        };
+        tenths(self) == tenths(other)
+    }
+
     pub(super) fn live(
         delays: &ClientDelays,
         history: &History,

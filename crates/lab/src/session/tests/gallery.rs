@@ -129,10 +129,7 @@ fn followers_learn_the_hw_from_the_response_to_their_next_fetch() {
 
 #[test]
 fn the_follower_400_behind_holds_the_hw_until_its_time_is_up() {
-    let session = open_figure(
-        "400-behind",
-        &["1200", "1150", "1100", "800", "400", "30", "15"],
-    );
+    let session = open_figure("400-behind", &["1200", "1150", "800", "400", "30", "15"]);
     let result = session.result();
     let leos: Vec<_> = logs_at(result, 0).iter().map(|log| log.leo().0).collect();
     assert_eq!(leos, [1200, 1150, 800]);

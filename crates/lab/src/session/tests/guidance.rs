@@ -33,6 +33,27 @@ fn no_effect(session: &Session) -> Option<Key> {
     Some(session.no_effect()?.reason)
 }
 
+#[test]
+fn close_but_different_durations_are_only_nearly_the_same_result() {
+    let title = |link| Session::from_link(link).no_effect().unwrap().title;
+    assert_eq!(
+        title("?scenario=empty-disk&min.isr=2&b.min.isr=1&v=1"),
+        Key::NoEffectTitleClose
+    );
+    assert_eq!(
+        title("?script=produce&min.isr=2&b.min.isr=1&v=1"),
+        Key::NoEffectTitle
+    );
+}
+
+#[test]
+fn a_flip_of_min_isr_by_two_names_the_smallest_isr_that_acked_a_lost_record() {
+    let mut session = Session::from_link("?scenario=four-toggles-traffic&min.isr=3&v=1");
+    session.apply(set("min.insync.replicas", "1"));
+    let reply = session.flip_reply(&Text::english()).concat();
+    assert!(reply.contains("just 1 in-sync broker was"), "{reply}");
+}
+
 /// Changes a setting together with one that has no effect, so that the change is no flip.
 fn change_with_another(session: &mut Session, name: &str, value: &str) {
     let change = [(name, value), ("transaction.timeout.ms", "70000")];

@@ -79,7 +79,7 @@ fn a_story_offers_exactly_the_toggles_that_change_its_answer() {
             let runs = match toggle {
                 Toggle::Unclean => flipped(&session, Toggle::Elr),
                 Toggle::Elr => flipped(&session, Toggle::Unclean),
-                Toggle::Acks | Toggle::MinIsr => vec![session.clone()],
+                _ => vec![session.clone()],
             };
             let matters = runs.iter().any(|run| changes_answer(run, toggle));
             let offered = options.figure.controls.contains(&toggle);
