@@ -43,6 +43,9 @@ jobs:
           rustup toolchain install
           sudo apt-get update
           sudo apt-get install -y fonts-liberation fonts-dejavu-core fonts-noto-cjk
+      - uses: taiki-e/install-action@v2
+        with:
+          tool: cargo-binstall # With it, xtask downloads Trunk and wasm-bindgen instead of compiling them.
       - uses: Swatinem/rust-cache@v2
         with:
           key: ${{ matrix.part }}
@@ -110,6 +113,9 @@ jobs:
           rustup toolchain install
           sudo apt-get update
           sudo apt-get install -y fonts-dejavu-core fonts-noto-cjk
+      - uses: taiki-e/install-action@v2
+        with:
+          tool: cargo-binstall # With it, xtask downloads Trunk and wasm-bindgen instead of compiling them.
       - uses: Swatinem/rust-cache@v2
       - name: Build
         run: | # Leaves dist/ without compressed copies, which Pages does not use.
