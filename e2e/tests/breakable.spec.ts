@@ -174,7 +174,7 @@ test("an experiment loads below the last step, and Show me solves it @phone", as
   await section.getByLabel("Speed").selectOption("8");
   await clock.advance(5_000);
   await expect(answer).toContainText("records lost");
-  await expect(section.getByText("Still to do: switch acks to all")).toBeInViewport();
+  await expect(section.getByText("does not count. To see the rest: switch acks to all")).toBeInViewport();
   await section.getByRole("radio", { name: "all" }).check();
   await expect(answer).toContainText("No loss");
   await expect(answer).toContainText(/With acks=all, .* had no ack yet/);

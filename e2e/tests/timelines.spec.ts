@@ -127,7 +127,7 @@ test("Charts has a ribbon for each broker, and pointing at the plot gives their 
   const charts = timelines(page).getByRole("slider");
   const lag = await box(charts.getByText("10 not copied"));
   await page.mouse.move(lag.x + lag.width - 2, lag.y);
-  await expect(charts).toHaveAttribute("aria-valuetext", /Broker 2: shut down, HW lag 11/);
+  await expect(charts).toHaveAttribute("aria-valuetext", /Broker 2: restarted, HW lag 11, LEO lag 10/);
   await expect(charts.locator(".tl-playhead:has(b)")).toHaveCount(1);
 });
 

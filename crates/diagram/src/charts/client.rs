@@ -1,6 +1,8 @@
 //! The producer's or the consumer's track. A healthy client is a row of dots, and an outage is a gap
 //! in it.
 
+use std::cmp::Reverse;
+
 use highwater_core::kafka::ids::Millis;
 use highwater_core::kafka::settings::Acks;
 use highwater_i18n::{Text, say};
@@ -78,7 +80,7 @@ pub(super) enum Rank {
     Required,
     /// Printed only in its period.
     Minor,
-    /// Printed only in its period, and only in a track that has two lines.
+    /// Printed only in its period, on the line above the marks.
     Note,
 }
 
@@ -185,7 +187,12 @@ impl ClientTrack {
             class: label.class(),
             during: match label {
                 Label::Prompt(..) => self.healthy_start(scope),
-                Label::Lost { served: 1.., .. } => nearest(self.losses(), times),
+                Label::Lost { served: 1.., .. } => {
+                    // Records that are acked together have crosses at one instant, after their wait.
+                    let shown = self.losses().filter(|it| scope.shown.0 <= it.1);
+                    let longest = shown.min_by_key(|(from, to)| Reverse(to.since(*from)));
+                    longest.unwrap_or(times)
+                }
                 _ => nearest(self.bands.iter().map(|band| band.times), times),
             },
             rank: Rank::Minor,

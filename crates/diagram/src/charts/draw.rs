@@ -110,8 +110,8 @@ impl Charts {
         for area in &areas {
             writer.draw_track(area);
         }
-        writer.draw_time_axis();
         writer.draw_terms();
+        writer.draw_time_axis();
         writer.finish()
     }
 }

@@ -4,8 +4,8 @@ use std::cmp::Reverse;
 
 use highwater_core::kafka::ids::{BrokerId, Millis};
 use highwater_i18n::{Text, say};
-use highwater_summary::NOTICEABLE;
 use highwater_summary::entry::Countdown;
+use highwater_summary::{LONG_WAIT, NOTICEABLE};
 
 use super::incidents::LabelledBar;
 use super::lags::{Lags, terms};
@@ -118,6 +118,10 @@ impl LagTrack {
             .filter(|it| !has_bars && scope.shown.0 <= it.start && it.noticed <= scope.shown.1)
             .map(|it| Bracket::new(*it))
             .collect();
+        // Sessions that expire together would repeat one bracket.
+        brackets.dedup_by(|next, kept| {
+            next.label == kept.label && next.times().1.since(kept.times().1) < LONG_WAIT
+        });
         brackets.sort_by_cached_key(|it| Reverse(it.countdown.timeout.value));
 
         let mut track = LagTrack {

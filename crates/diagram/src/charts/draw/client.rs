@@ -75,9 +75,7 @@ impl ChartWriter<'_> {
             (vec![y.start + 12], y.end - MAX_DOT_SIZE)
         };
         self.reserve_marks(track, marks_y);
-        let captions = track.captions.iter();
-        let captions = captions.filter(|it| it.rank != Rank::Note || lines.len() > 1);
-        self.draw_captions(&captions.collect::<Vec<_>>(), area, &lines);
+        self.draw_captions(&track.captions.iter().collect::<Vec<_>>(), area, &lines);
 
         // The crosses come last, so that nothing covers them.
         let colour = match area.track {
@@ -248,7 +246,12 @@ impl ChartWriter<'_> {
             let dots = track.dots.iter().filter(|dot| dot.is_lost == is_lost);
             dots.filter_map(|dot| self.shown_x(dot.at)).collect()
         };
-        let (dots, mut crosses) = (places(false), places(true));
+        let (mut dots, mut crosses) = (places(false), places(true));
+        // A cross on a dot would pass for a dot.
+        dots.retain(|x| {
+            let next = crosses.get(crosses.partition_point(|cross| *cross <= x - size));
+            next.is_none_or(|cross| x + size <= *cross)
+        });
 
         // A stroke with round ends is a dot if it has no length.
         let mut path = String::new();

@@ -9,7 +9,7 @@ use super::outline::Outline;
 use super::plot::{Area, Plot, Scale};
 use super::ribbons::colour_of;
 use super::text::{Style, meet};
-use super::{ChartWriter, INDENT};
+use super::{ChartWriter, INDENT, length};
 use crate::charts::Tracks;
 use crate::charts::drawing::TrackArea;
 use crate::charts::lag_track::{Backlog, Follower, Harm, LagNote};
@@ -150,6 +150,11 @@ impl<'a> ChartWriter<'a> {
         let Some((_, own)) = seen.find(|(it, _)| is_own(it) && it.harm == backlog.harm) else {
             return;
         };
+        // A burst in the area's last pixel has no height that a reader could see.
+        let counted = plot.scale.y(backlog.records) / px(1);
+        if own.start - counted > LINE_PITCH + length(&plot.scale.y) / 20 {
+            return;
+        }
         let own = own.start - MAX_LABEL_LIFT..own.end;
 
         let style = backlog.harm.look().1;

@@ -87,11 +87,15 @@ fn phrases(facts: &[Fact]) -> Vec<String> {
     phrases
 }
 
-/// Joins the neighbours that have room only for the same words. If their colours differ, the second
+/// Joins the neighbours that have room for no other words than the same. If their colours differ, the second
 /// keeps its own, and goes without the words.
 fn join_repeats(placed: &mut Vec<Placed<'_>>) {
     placed.dedup_by(|next, kept| {
-        if next.fitting_phrase().is_none() || next.fitting_phrase() != kept.fitting_phrase() {
+        let repeats = |words: &String| match next.fitting_phrase() {
+            Some(own) => own == words,
+            None => next.fill == kept.fill && next.phrases.contains(words),
+        };
+        if !kept.fitting_phrase().is_some_and(repeats) {
             return false;
         }
         if next.fill != kept.fill {

@@ -5,6 +5,7 @@ use std::fmt::Write;
 use highwater_core::kafka::ids::Millis;
 use highwater_summary::LONG_WAIT;
 
+use super::layout::AXIS_HEIGHT;
 use super::text::Style;
 use super::{ChartWriter, length};
 use crate::charts::Form;
@@ -80,9 +81,16 @@ impl ChartWriter<'_> {
             .iter()
             .map(|side| charts.tracks(*side).end);
         let end = ends.max().unwrap_or_default();
-        if charts.form == Form::Full && end.since(charts.range.1) >= LONG_WAIT {
-            let label = charts.words.run_ends.replace("{time}", &duration(end));
-            self.write_time(self.layout.width, y, &label);
+        if charts.form != Form::Full || end.since(charts.range.1) < LONG_WAIT {
+            return;
+        }
+
+        // In the line of the terms, the playhead's handle never hides it.
+        let label = charts.words.run_ends.replace("{time}", &duration(end));
+        let (width, below) = (self.layout.width, y + AXIS_HEIGHT + 12);
+        let has_line = self.layout.sizes.terms > 0;
+        if !(has_line && self.write_right_aligned(LABEL, &(0..width), below, &[&label])) {
+            self.write_time(width, y, &label);
         }
     }
 

@@ -40,6 +40,13 @@ fn a_session_counts_from_the_last_heartbeat() {
 }
 
 #[test]
+fn sessions_that_expire_together_have_one_bracket() {
+    let steps = "at 9.1s stop 3 / at 20.1s kill 2 / at 21.8s kill 1 / at 25s start 2 no-wait";
+    let charts = incident("acks=1 min.isr=3 unclean=true elr=off", steps);
+    assert_eq!(brackets(&charts).len(), 1);
+}
+
+#[test]
 fn a_timeout_that_ends_no_wait_has_no_bracket() {
     assert_eq!(
         brackets(&incident(

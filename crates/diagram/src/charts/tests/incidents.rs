@@ -59,7 +59,7 @@ fn a_stalled_follower_is_elected_and_the_healthy_one_drops_its_copies() {
         "new leader",
         "dropped its 11 copies",
         "16 waiting records acked",
-        "17 waiting records reach the consumer",
+        "17 waiting records arrive",
     ] {
         assert!(says(&drawing, words), "{words}");
     }
@@ -287,6 +287,7 @@ fn with_acks_0_the_producers_dots_are_sends() {
     assert_eq!(facts(&charts)[0], [""; 0]);
     let drawing = natural(&charts, 900);
     assert!(says(&drawing, "acks=0") && says(&drawing, "sent, no ack requested"));
+    assert!(says(&within(&charts, 900, 0), "sent, no ack requested"));
 }
 
 #[test]

@@ -47,10 +47,12 @@ fn assert_marks_are_seen(charts: &Charts, drawing: &ChartDrawing, area: &TrackAr
         let Some(x) = charts.mark_at(dot.at).map(|it| drawing.x_of(it)) else {
             continue;
         };
-        // Crosses that would overlap are one, and close dots are one line.
+        // Crosses that would overlap are one, close dots are one line, and a dot gives way to a cross.
+        let cross = |reach: Range<i32>| crosses.iter().find(|it| reach.contains(&(it.0 - x)));
         let mark = if dot.is_lost {
-            let mut near = crosses.iter().filter(|it| (x - 9..=x).contains(&it.0));
-            near.next().map(|it| it.1 + 2)
+            cross(-9..1).map(|it| it.1 + 2)
+        } else if cross(-15..4).is_some() {
+            continue;
         } else {
             dots.iter().rfind(|it| it.0 <= x).map(|it| it.1)
         };
@@ -103,7 +105,7 @@ fn assert_labels_are_on_their_areas(
             let scale = charts.axes().lag;
             let unit = height / scale as f64;
             let counted = bottom - unit * backlog.records.min(scale) as f64;
-            let has_count = |top: &f64| (top - counted).abs() <= 2.0 + 2.0 * unit;
+            let has_count = |top: &f64| (top - counted).abs() <= 2.0 + height / 10.0;
             let Some(own) = tops(class).into_iter().find(has_count) else {
                 return false;
             };
@@ -194,6 +196,12 @@ fn a_low_comparison_of_few_sends_keeps_every_mark() {
 }
 
 #[test]
+fn a_burst_in_the_runs_last_moment_gets_no_label() {
+    let charts = incident("min.isr=1", "at 1ms stop 3 / at 2ms pause-fetch 2");
+    assert_truthful(&charts, &[(792, 254), (1_279, 525)]);
+}
+
+#[test]
 fn of_two_overlapping_areas_each_has_its_own_label() {
     let charts = incident("acks=1", THREE_FAULTS);
     assert!(assert_truthful(&charts, &[(1_360, 420), (700, 420)]) >= 2);
@@ -206,6 +214,11 @@ fn records_that_are_acked_together_and_lost_get_a_red_bar_and_no_green_words() {
     let drawing = natural(&incident("acks=1", steps), 1_100);
     assert_eq!(shapes(&drawing, "chart-release chart-loss").len(), 1);
     assert!(!drawing.markup().contains("waiting records acked"));
+
+    let bar = shapes(&drawing, "chart-release chart-loss")[0][0].0 as i32;
+    let mut texts = drawing.texts.iter();
+    let words = texts.find(|it| content(it).ends_with("acked, then lost"));
+    assert!((0..12).contains(&(words.unwrap().x.start - bar)));
 }
 
 #[test]
