@@ -1260,3 +1260,27 @@ fn initial_records_that_the_leader_never_had_appear_with_their_tile() {
          at 3.543s power-loss 1 keep=0",
     );
 }
+
+#[test]
+fn a_new_disk_is_no_reason_after_its_broker_has_restarted_again() {
+    assert_passes(
+        check_findings,
+        "set replicas=1
+         after 4.67s wipe 1
+         after 143ms start 1
+         after 0ms kill 1
+         then start 1",
+    );
+}
+
+#[test]
+fn a_new_disk_is_still_the_reason_after_an_outage_of_the_controller() {
+    assert_passes(
+        check_findings,
+        "set replicas=1
+         set brokers=1,2,3
+         then wipe 1
+         then start 1
+         after 10.81s cut controller controller",
+    );
+}

@@ -41,7 +41,9 @@ pub fn no_candidate_reason(facts: Facts<'_>, awaited: &BrokerSet, at: Millis) ->
     let state = facts.state_at(at);
     let controller = &state.cluster().controller;
     let partition = &controller.partition;
-    let down = &facts.index.at(at).down;
+    // A restarted process that has not registered can no more lead than a dead one.
+    let status = facts.index.at(at);
+    let down = status.down.union(&status.registering);
     let replicas = partition.replicas.iter().copied();
     let active: BrokerSet = replicas
         .filter(|id| controller.is_active(*id) && !down.contains(*id))

@@ -67,9 +67,14 @@ fn applied_in(window: &Window<'_>, cause: &WaitReason) -> Option<bool> {
             history.lacked_leader(next)
                 && last_leader.is_some_and(|(id, after)| id == broker && !after.replicas.contains(&id))
         }),
-        WaitReason::NewDisk(broker) => window.events.iter().any(|event| {
-            event.kind == EventKind::BrokerUnfenced { broker, skipped_for_new_disk: true }
-                && history.partition_at(event.id).leader.is_none()
+        // The return may precede the phase, which an outage of the controller can interrupt.
+        WaitReason::NewDisk(broker) => window.at_some_point(|partition, next| {
+            let latest = history.before(next).iter().rev().find_map(|event| match event.kind {
+                EventKind::BrokerUnfenced { broker: id, skipped_for_new_disk } if id == broker => Some(skipped_for_new_disk),
+                EventKind::BrokerStarted { broker: id, .. } if id == broker => Some(false),
+                _ => None,
+            });
+            partition.leader.is_none() && latest == Some(true)
         }),
         WaitReason::NoController { .. } | WaitReason::RemovalNeededController(_) => {
             window.at_some_point(|_, next| history.was_controller_down(next))
