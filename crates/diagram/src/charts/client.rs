@@ -254,7 +254,7 @@ impl ClientTrack {
         }
 
         for (index, band) in self.bands.iter().enumerate() {
-            // The label of the loss tells of lost records.
+            // Lost records already have the label of their loss.
             let Some(n) = band.released.filter(|_| !band.releases_loss) else {
                 continue;
             };

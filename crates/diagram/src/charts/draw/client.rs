@@ -100,8 +100,8 @@ impl ChartWriter<'_> {
         self.marks.extend(extents);
     }
 
-    /// Draws a bar at the end of each band that releases several records, of which some are lost or
-    /// none.
+    /// Draws a bar at the end of each band that releases several records. `is_lost` selects the bands
+    /// that release lost records.
     fn draw_releases(&mut self, track: &ClientTrack, is_lost: bool, colour: &str, y: Range<i32>) {
         let bands = track.bands.iter();
         let bars: String = bands

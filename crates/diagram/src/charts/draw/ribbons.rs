@@ -87,8 +87,8 @@ fn phrases(facts: &[Fact]) -> Vec<String> {
     phrases
 }
 
-/// Joins the neighbours that have room for no other words than the same. If their colours differ, the second
-/// keeps its own, and goes without the words.
+/// Merges neighbouring segments that would show the same label. If their colours differ, they stay
+/// separate and only the first is labelled.
 fn join_repeats(placed: &mut Vec<Placed<'_>>) {
     placed.dedup_by(|next, kept| {
         let repeats = |words: &String| match next.fitting_phrase() {
