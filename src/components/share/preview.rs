@@ -179,17 +179,17 @@ fn WidgetPreview(
     let frame = NodeRef::<html::Iframe>::new();
     let frame_window = move || frame.try_get_untracked()??.content_window();
 
-    // False until the frame goes to the latest URL. Earlier heights are those of the old figure.
+    // False until the latest URL has its frame. Earlier heights are those of the old figure.
     let is_current = StoredValue::new(false);
+    // Each load gets a new frame, because a frame that navigates still runs its old page for a while.
+    let load = RwSignal::new(None::<(u32, String)>);
     Effect::new(move |_| {
         is_current.set_value(false);
         share.heights.write()[column] = None;
         let url = url.get()?;
         Some(Timeout::new(DEBOUNCE_MS, move || {
             is_current.set_value(true);
-            if let Some(frame) = frame_window() {
-                load_in_frame(&frame, &url);
-            }
+            load.update(|load| *load = Some((load.take().map_or(0, |(id, _)| id + 1), url)));
         }))
     });
 
@@ -245,25 +245,18 @@ fn WidgetPreview(
             class:share-unseen=move || !shown.get()
             style:height=move || format!("{}px", height.get() * percent() / 100)
         >
-            <iframe
-                title=say!(use_text(), EmbedPreview)
-                node_ref=frame
-                width=width
-                height=height
-                style:scale=move || format!("{}%", percent())
-            ></iframe>
+            <For each=move || load.get() key=|(id, _)| *id let((_, url))>
+                <iframe
+                    title=say!(use_text(), EmbedPreview)
+                    node_ref=frame
+                    src=url
+                    width=width
+                    height=height
+                    style:scale=move || format!("{}%", percent())
+                ></iframe>
+            </For>
         </div>
     }
-}
-
-/// Loads `url` afresh. Setting the frame's `src` instead would add an entry to the page's history.
-fn load_in_frame(frame: &web_sys::Window, url: &str) {
-    let location = frame.location();
-    // Replacing a URL with itself only goes to its fragment.
-    let _ = match location.href() {
-        Ok(current) if current == url => location.reload(),
-        _ => location.replace(url),
-    };
 }
 
 /// Shows the file that "Save picture" would write, at the selected width: blog column or phone.
