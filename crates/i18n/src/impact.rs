@@ -18,7 +18,7 @@ pub fn duration(time: Millis) -> String {
 }
 
 /// Like [`duration`], but keeps the digits that it would round away: `5 s`, `1.25 s`.
-pub(crate) fn exact_duration(time: Millis) -> String {
+pub fn exact_duration(time: Millis) -> String {
     if time.0.is_multiple_of(100) {
         duration(time)
     } else {

@@ -4,7 +4,7 @@ use highwater_core::kafka::ids::Millis;
 use highwater_core::kafka::release::{Feature, Version};
 use highwater_core::kafka::settings::Settings;
 use highwater_core::scenario::{Scenario, names};
-use highwater_i18n::impact::duration;
+use highwater_i18n::impact::exact_duration;
 use highwater_i18n::{Text, prevention, say};
 use highwater_summary::trial::SettingsChange;
 use serde::{Deserialize, Serialize};
@@ -166,7 +166,7 @@ impl Toggle {
     /// One of [`Toggle::values`] as the toggle shows it.
     pub fn value_label(self, text: &Text, value: &str) -> String {
         match value.parse() {
-            Ok(ms) if self == Toggle::LagLimit => duration(Millis(ms)),
+            Ok(ms) if self == Toggle::LagLimit => exact_duration(Millis(ms)),
             _ => value_label(text, value),
         }
     }
@@ -239,6 +239,9 @@ mod tests {
             assert_eq!(values(ms), ["2500", "5000", "10000"]);
         }
         assert_eq!(values(30_000), ["7500", "15000", "30000"]);
+
+        let label = Toggle::LagLimit.value_label(&Text::english(), "1250");
+        assert_eq!(label, "1.25 s");
     }
 
     #[test]

@@ -3,6 +3,7 @@
 use std::cmp::Reverse;
 
 use highwater_core::kafka::ids::{BrokerId, Millis};
+use highwater_i18n::impact::exact_duration;
 use highwater_i18n::{Text, say};
 use highwater_summary::entry::Countdown;
 use highwater_summary::{LONG_WAIT, NOTICEABLE};
@@ -12,7 +13,6 @@ use super::lags::{Lags, terms};
 use super::periods::{Times, intersection, overlap};
 use super::ribbons::{BrokerState, Fill, HwState, Ribbon, Segment, State};
 use super::{Scope, rows};
-use crate::steps::labels::duration;
 use crate::timeline::Timeline;
 use crate::view::Source;
 
@@ -82,7 +82,7 @@ pub struct Bracket {
 impl Bracket {
     fn new(countdown: Countdown) -> Bracket {
         let Countdown { timeout, .. } = countdown;
-        let label = format!("{} = {}", timeout.setting, duration(timeout.value));
+        let label = format!("{} = {}", timeout.setting, exact_duration(timeout.value));
         Bracket { countdown, label }
     }
 

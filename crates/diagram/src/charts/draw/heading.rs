@@ -187,12 +187,16 @@ impl ChartWriter<'_> {
             .collect()
     }
 
-    /// Explains the abbreviations that the drawing has, if it has a line for that.
+    /// The baseline of the line of terms below the axis, if the drawing has one.
+    pub(super) fn terms_baseline(&self) -> Option<i32> {
+        (self.layout.sizes.terms > 0).then(|| self.drawing.axis_y() + AXIS_HEIGHT + 12)
+    }
+
+    /// Explains the abbreviations that the drawing has.
     pub(super) fn draw_terms(&mut self) {
-        if self.layout.sizes.terms == 0 {
+        let Some(y) = self.terms_baseline() else {
             return;
-        }
-        let y = self.drawing.axis_y() + AXIS_HEIGHT + 12;
+        };
         let mut left = self.layout.names_left;
         for (term, explanation) in self.charts.words.terms(self.layout.has_long_names) {
             let mut texts = self.drawing.texts.iter();

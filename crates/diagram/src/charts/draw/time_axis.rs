@@ -5,7 +5,6 @@ use std::fmt::Write;
 use highwater_core::kafka::ids::Millis;
 use highwater_summary::LONG_WAIT;
 
-use super::layout::AXIS_HEIGHT;
 use super::text::Style;
 use super::{ChartWriter, length};
 use crate::charts::Form;
@@ -87,9 +86,9 @@ impl ChartWriter<'_> {
 
         // In the line of the terms, the playhead's handle never hides it.
         let label = charts.words.run_ends.replace("{time}", &duration(end));
-        let (width, below) = (self.layout.width, y + AXIS_HEIGHT + 12);
-        let has_line = self.layout.sizes.terms > 0;
-        if !(has_line && self.write_right_aligned(LABEL, &(0..width), below, &[&label])) {
+        let width = self.layout.width;
+        let below = self.terms_baseline();
+        if !below.is_some_and(|y| self.write_right_aligned(LABEL, &(0..width), y, &[&label])) {
             self.write_time(width, y, &label);
         }
     }
