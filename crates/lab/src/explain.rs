@@ -5,6 +5,7 @@ use highwater_core::kafka::event::EventKind;
 use highwater_core::kafka::settings::Acks;
 use highwater_core::sim::Run;
 use highwater_i18n::Key;
+use highwater_i18n::impact::duration;
 use highwater_summary::{ElectionKind, RunIndex, Service};
 
 use crate::session::run_result::RunResult;
@@ -36,7 +37,7 @@ impl NoEffect {
             .into_iter()
             .all(|service| {
                 let [old, new] = [before, after].map(|it| it.answer().interruption(service));
-                old.has_same_duration(new)
+                old.shown_time().map(duration) == new.shown_time().map(duration)
             });
         Some(NoEffect {
             toggle,

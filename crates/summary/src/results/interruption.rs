@@ -27,18 +27,14 @@ pub enum Interruption {
 }
 
 impl Interruption {
-    /// Whether the tiles give the same duration or time, to the tenth of a second that they show.
-    pub fn has_same_duration(self, other: Interruption) -> bool {
-        let tenths = |interruption| {
-            let shown = match interruption {
-                Interruption::Ended(delay) => delay.length(),
-                Interruption::Stopped(delay) | Interruption::Ahead(delay) => delay?.length(),
-                Interruption::StoppedSince(at) | Interruption::NothingNewSince(at) => at,
-                _ => return None,
-            };
-            Some(shown.0.saturating_add(50) / 100)
-        };
-        tenths(self) == tenths(other)
+    /// The duration or the time that the tile gives.
+    pub fn shown_time(self) -> Option<Millis> {
+        match self {
+            Interruption::Ended(delay) => Some(delay.length()),
+            Interruption::Stopped(delay) | Interruption::Ahead(delay) => Some(delay?.length()),
+            Interruption::StoppedSince(at) | Interruption::NothingNewSince(at) => Some(at),
+            _ => None,
+        }
     }
 
     pub(super) fn live(
