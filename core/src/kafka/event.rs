@@ -854,6 +854,23 @@ pub enum TransactionState {
 }
 
 impl EventKind {
+    /// Whether replicating any record produces several events of this kind. They are nine tenths of
+    /// a run with traffic.
+    pub fn is_frequent(&self) -> bool {
+        matches!(
+            self,
+            EventKind::MessageSent { .. }
+                | EventKind::MessageArrived { .. }
+                | EventKind::FetchParked { .. }
+                | EventKind::FetchServed { .. }
+                | EventKind::FollowerStateUpdated { .. }
+                | EventKind::Appended { .. }
+                | EventKind::HwHeld { .. }
+                | EventKind::HwChanged { .. }
+                | EventKind::LsoChanged { .. }
+        )
+    }
+
     /// Whether the consumer moved past the record at `offset` by fetching it.
     pub fn consumes(&self, offset: Offset) -> bool {
         matches!(self, EventKind::Consumed { from, to, .. } if (*from..*to).contains(&offset))

@@ -28,7 +28,7 @@ pub fn chain(run: &Run, verdict: &Verdict) -> Vec<EventId> {
     if let Some(record) = lost {
         explain_loss(run, record, &mut chain);
     } else if let Some(range) = verdict.lost_initial.first() {
-        let truncations = run.events.iter().filter(|event| match event.kind {
+        let truncations = run.infrequent_events().filter(|event| match event.kind {
             EventKind::Truncated { from, to, .. } => to < range.end && range.start < from,
             _ => false,
         });
@@ -118,14 +118,13 @@ fn explain_loss(run: &Run, record: &RecordVerdict, chain: &mut Set<EventId>) {
     chain.extend(held.first().into_iter().chain(&faults).copied());
 
     let election = run
-        .events
-        .iter()
+        .infrequent_events()
         .filter(between)
         .rfind(|e| moves_leader(&e.kind));
     // A stale leader can acknowledge a write after its successor has been elected.
     let replaced = || {
         let append = record.appended.first()?;
-        let mut before = run.events.iter().filter(|e| e.id < first_append);
+        let mut before = run.infrequent_events().filter(|e| e.id < first_append);
         let last = before.rfind(|e| moves_leader(&e.kind))?;
         elects_another(&last.kind, append.broker).then_some(last)
     };
@@ -150,7 +149,7 @@ fn explain_reordering(
     };
 
     chain.insert(record.sent.event);
-    chain.extend(run.events.iter().find(retried).map(|e| e.id));
+    chain.extend(run.infrequent_events().find(retried).map(|e| e.id));
     chain.extend(
         records
             .iter()
@@ -164,8 +163,7 @@ fn explain_reordering(
 /// Explains a skipped record: the consumer's resets, and when the record was readable and deleted.
 fn explain_skip(run: &Run, record: &RecordVerdict, chain: &mut Set<EventId>) {
     let resets = run
-        .events
-        .iter()
+        .infrequent_events()
         .filter(|e| matches!(e.kind, EventKind::ConsumerFailed { .. }));
     chain.extend(resets.map(|e| e.id));
     chain.extend(
@@ -214,7 +212,9 @@ fn explain_unknown_result(
     if !record.in_final_log
         && let Some(append) = record.appended.first()
     {
-        let mut after = run.events.iter().filter(|e| e.id > append.since.event);
+        let mut after = run
+            .infrequent_events()
+            .filter(|e| e.id > append.since.event);
         let elected =
             after.find(|e| moves_leader(&e.kind) && elects_another(&e.kind, append.broker));
         chain.extend(elected.map(|e| e.id));
@@ -229,7 +229,9 @@ fn elects_another(kind: &EventKind, than: BrokerId) -> bool {
 /// Finds the truncation that removed the last copy of a record.
 fn truncation(run: &Run, record: &RecordVerdict) -> Option<EventId> {
     let append = record.appended.first()?;
-    let mut after = run.events.iter().filter(|e| e.id > append.since.event);
+    let mut after = run
+        .infrequent_events()
+        .filter(|e| e.id > append.since.event);
     let cut = after.rfind(|e| {
         matches!(e.kind, EventKind::Truncated { from, to, .. } if to <= append.offset && append.offset < from)
     });
@@ -295,7 +297,7 @@ fn retry_cause(run: &Run, record: &RecordVerdict) -> Option<EventId> {
 /// Finds the event in which the broker sent its success response for `record`, at or before the
 /// producer's acknowledgment `ack`. Returns `ack` if there is none.
 fn success_response(run: &Run, record: &RecordVerdict, ack: EventId) -> EventId {
-    let answer = run.events.iter().find(|e| {
+    let answer = run.infrequent_events().find(|e| {
         e.id <= ack && matches!(e.kind, EventKind::ProduceCompleted { send, result: Ok(_), .. } if send == record.send)
     });
     answer.map_or(ack, |event| event.id)
@@ -303,8 +305,8 @@ fn success_response(run: &Run, record: &RecordVerdict, ack: EventId) -> EventId 
 
 /// Adds the faults, ISR shrinks and fencings to `chain`, and the last change of leader.
 fn explain_unavailability(run: &Run, chain: &mut Set<EventId>) {
-    let last_leader = run.events.iter().rfind(|e| moves_leader(&e.kind));
-    for event in &run.events {
+    let last_leader = run.infrequent_events().rfind(|e| moves_leader(&e.kind));
+    for event in run.infrequent_events() {
         let matters = is_fault(&event.kind)
             || shrinks_isr(&event.kind)
             || matches!(event.kind, EventKind::BrokerFenced { .. });
@@ -321,13 +323,13 @@ fn explain_refusal(run: &Run, record: &RecordVerdict, chain: &mut Set<EventId>) 
     let Some((_, refused)) = record.refused else {
         return;
     };
-    for event in run.events.iter().filter(|e| e.id <= refused.event) {
+    for event in run.infrequent_events().filter(|e| e.id <= refused.event) {
         if is_fault(&event.kind) || shrinks_isr(&event.kind) {
             chain.insert(event.id);
         }
     }
 
-    let answer = run.events.iter().rfind(|e| {
+    let answer = run.infrequent_events().rfind(|e| {
         e.id <= refused.event
             && matches!(e.kind, EventKind::AppendRefused { send, .. } | EventKind::ProduceCompleted { send, .. } if send == record.send)
     });

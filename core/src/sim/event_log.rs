@@ -63,6 +63,8 @@ enum Mode {
 pub struct Recorder {
     /// The events so far. Empty if the recorder only counts.
     pub events: Vec<Event>,
+    /// The ids of the events that are not frequent. Empty unless all events are stored.
+    pub(super) infrequent: Vec<EventId>,
     /// The messages so far. Empty if the recorder only counts.
     pub messages: Vec<MessageRecord>,
     /// The result of each step so far. Empty if the recorder only counts.
@@ -168,6 +170,9 @@ impl Recorder {
         };
         if self.keeps_all() {
             self.link_to_earlier_events(id, &kind, &mut cause);
+            if !kind.is_frequent() {
+                self.infrequent.push(id);
+            }
         }
         if kept {
             self.events.push(Event {

@@ -74,6 +74,7 @@ pub struct Run {
     /// [`TAIL_LIMIT`](super::TAIL_LIMIT) or the limit on inputs.
     pub cut_off: bool,
     limit: Option<Limit>,
+    infrequent: Vec<EventId>,
     pub(super) conditions: Conditions,
     checkpoints: Vec<Checkpoint>,
     last: State,
@@ -201,6 +202,7 @@ pub fn run_watched(
         next_recorder: recorder.continuing_with_facts(),
         outlook: OnceLock::new(),
         events: recorder.events,
+        infrequent: recorder.infrequent,
         messages: recorder.messages,
         steps,
         end,
@@ -240,6 +242,12 @@ fn checkpoint_spacing(simulation: &Simulation) -> u32 {
 }
 
 impl Run {
+    /// The events that are not [frequent](crate::kafka::event::EventKind::is_frequent), in order.
+    /// A search for other kinds is faster here than in [`Run::events`].
+    pub fn infrequent_events(&self) -> impl DoubleEndedIterator<Item = &Event> {
+        self.infrequent.iter().map(|id| &self.events[id.0 as usize])
+    }
+
     /// Returns the number of events that have happened by `instant`.
     pub fn events_before(&self, instant: Instant) -> usize {
         let first = self.events.partition_point(|event| event.at < instant.at);

@@ -303,6 +303,11 @@ struct VisibleRun<'a> {
 }
 
 impl VisibleRun<'_> {
+    fn infrequent_events(&self) -> impl Iterator<Item = &Event> {
+        let all = self.run.infrequent_events();
+        all.take_while(|event| self.event(event.id).is_some())
+    }
+
     fn event(&self, id: EventId) -> Option<&Event> {
         self.events.get(id.0 as usize)
     }

@@ -60,7 +60,7 @@ impl RunIndex {
         let mut read_times = Vec::new();
         let mut partition_changes = Vec::new();
 
-        for event in &run.events {
+        for event in run.infrequent_events() {
             let change = PartitionChange::of(event, &partition_changes);
             partition_changes.extend(change);
             match event.kind {

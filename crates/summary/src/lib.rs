@@ -128,7 +128,7 @@ pub struct Summary {
 impl Summary {
     fn new(run: &Run, verdict: &Verdict, impact: &Impact) -> Summary {
         let index = RunIndex::new(run);
-        let failures = SendFailure::of_sends(&run.events);
+        let failures = SendFailure::of_sends(run.infrequent_events());
         let facts = Facts {
             run,
             index: &index,

@@ -20,7 +20,7 @@ pub enum SendFailure {
 impl SendFailure {
     /// Classifies every send that fails in `events`. The result is valid for the sends that also
     /// begin in `events`.
-    pub fn of_sends(events: &[Event]) -> Map<SendId, SendFailure> {
+    pub fn of_sends<'a>(events: impl IntoIterator<Item = &'a Event>) -> Map<SendId, SendFailure> {
         // The number of a send's requests that no rejection has answered. A send has no entry until
         // its first request.
         let mut in_doubt = Map::<SendId, u32>::default();

@@ -198,7 +198,7 @@ fn sends(run: &Run) -> Vec<SendProgress> {
     let calls = &run.last().cluster().producer.calls;
     let mut sends = Vec::new();
     let pending = |send: &&mut SendProgress| send.delivery == Delivery::Pending;
-    for event in &run.events {
+    for event in run.infrequent_events() {
         match event.kind {
             // A send that joins a batch shares its progress.
             EventKind::ProduceCalled { send, .. } if (send.0 as usize) < sends.len() => {}
@@ -235,9 +235,9 @@ fn sends(run: &Run) -> Vec<SendProgress> {
 pub(super) fn writes(run: &Run, verdict: &Verdict) -> Vec<Write> {
     let sends = sends(run);
     let is_election = |event: &&Event| matches!(event.kind, EventKind::BecameLeader { .. });
-    let elections: Vec<&Event> = run.events.iter().filter(is_election).collect();
+    let elections: Vec<&Event> = run.infrequent_events().filter(is_election).collect();
     let is_read = |event: &&Event| matches!(event.kind, EventKind::Consumed { .. });
-    let reads: Vec<&Event> = run.events.iter().filter(is_read).collect();
+    let reads: Vec<&Event> = run.infrequent_events().filter(is_read).collect();
 
     let mut writes: Vec<Write> = Vec::new();
     let mut last_sent = None;

@@ -25,9 +25,9 @@ pub(super) struct ProduceCall {
 /// Adds the producer's sends, waits and results to the timeline. Returns the produce calls, indexed
 /// by `SendId`.
 pub(super) fn add_sends(timeline: &mut Timeline, visible_run: &VisibleRun<'_>) -> Vec<ProduceCall> {
-    let failures = SendFailure::of_sends(visible_run.events);
+    let failures = SendFailure::of_sends(visible_run.infrequent_events());
     let mut calls: Vec<ProduceCall> = Vec::new();
-    for event in visible_run.events {
+    for event in visible_run.infrequent_events() {
         let (send, outcome, retry) = match event.kind {
             EventKind::ProduceCalled {
                 send,

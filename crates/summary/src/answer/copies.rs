@@ -54,16 +54,16 @@ pub(super) fn weakest_ack(facts: Facts<'_>) -> Option<(Copies, Ack)> {
 
 /// Every ack with the copies of its batch, in the order in which the acks were sent.
 fn copies_at_each_ack(facts: Facts<'_>) -> Vec<(Copies, Ack)> {
-    let events = &facts.run.events;
-    let acks_by_sending: Map<_, _> = events
-        .iter()
+    let acks_by_sending: Map<_, _> = facts
+        .run
+        .infrequent_events()
         .filter_map(|event| Ack::received_in(facts, event))
         .map(|ack| (ack.sent.event, ack))
         .collect();
 
     // The map orders the acks by the event that sent them, so one replay of the logs serves all.
     let mut logs = ReplayedLogs::default();
-    let mut events = events.iter().peekable();
+    let mut events = facts.run.events.iter().peekable();
     let counts = acks_by_sending.into_iter().map(|(sent, ack)| {
         while let Some(event) = events.next_if(|event| event.id <= sent) {
             logs.apply(&event.kind);

@@ -298,7 +298,7 @@ fn fatal_timeouts(facts: Facts<'_>) -> Map<SendId, Timeout> {
         } => Some((send, expired_request_timeout(facts, event)?)),
         _ => None,
     };
-    facts.run.events.iter().filter_map(timeout).collect()
+    facts.run.infrequent_events().filter_map(timeout).collect()
 }
 
 /// `request.timeout.ms`, if `event` reports that it ran out in the producer or in the leader.
@@ -326,7 +326,7 @@ pub(super) fn expired_request_timeout(facts: Facts<'_>, event: &Event) -> Option
 fn last_shortfalls(facts: Facts<'_>) -> Map<SendId, IsrShortfall> {
     let mut configured = u64::from(facts.settings().min_insync_replicas);
     let mut shortfalls = Map::new();
-    for event in &facts.run.events {
+    for event in facts.run.infrequent_events() {
         match event.kind {
             EventKind::ConfigSet {
                 name: "min.insync.replicas",

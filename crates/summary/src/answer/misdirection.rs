@@ -59,7 +59,7 @@ impl Misdirection {
         };
         let mut sends = Map::new();
 
-        for event in &facts.run.events {
+        for event in facts.run.infrequent_events() {
             match event.kind {
                 EventKind::ProduceSent { send, .. } => {
                     sends.remove(&send);

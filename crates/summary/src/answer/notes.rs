@@ -165,7 +165,7 @@ fn forces_event_order(facts: Facts<'_>) -> bool {
 /// Reports the first ListOffsets query that returned a lower offset than the one before it.
 pub fn falling_latest_offset_findings(facts: Facts<'_>) -> Option<Vec<Finding>> {
     let mut answers = Vec::new();
-    for event in &facts.run.events {
+    for event in facts.run.infrequent_events() {
         let EventKind::QueryAnswered {
             step,
             answer: QueryAnswer::Latest(Ok(to)),
@@ -236,7 +236,7 @@ pub fn unfinished_step_findings(facts: Facts<'_>) -> Vec<Finding> {
 /// Reports the brokers that exited and were not started again, by their reason.
 fn exit_findings(facts: Facts<'_>) -> Vec<Finding> {
     let mut exits: Vec<BrokerExit> = Vec::new();
-    for event in &facts.run.events {
+    for event in facts.run.infrequent_events() {
         if let EventKind::BrokerStarted { broker, .. } = event.kind {
             exits.retain(|earlier| earlier.broker != broker);
         }
@@ -265,7 +265,7 @@ fn stuck_reassignment_finding(facts: Facts<'_>) -> Option<Finding> {
 /// step came during their shutdown.
 fn ignored_start_findings(facts: Facts<'_>) -> Vec<Finding> {
     let last_start = |id| {
-        facts.run.events.iter().rfind(|event| match event.kind {
+        facts.run.infrequent_events().rfind(|event| match event.kind {
             EventKind::Step { step } => matches!(facts.run.scenario.steps[step as usize].action, Action::Start { broker, .. } if broker == id),
             EventKind::BrokerStarted { broker, .. } => broker == id,
             _ => false,

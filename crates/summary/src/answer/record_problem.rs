@@ -155,7 +155,7 @@ fn find_duplicated_records(facts: Facts<'_>) -> Option<RecordProblem> {
 
 /// Whether a send was retried because `request.timeout.ms` ran out.
 fn was_retried_after_timeout(facts: Facts<'_>, write: &Write) -> bool {
-    facts.run.events.iter().any(|event| {
+    facts.run.infrequent_events().any(|event| {
         matches!(event.kind, EventKind::ProduceAnswered { send, retry: true, .. } if send == write.send)
             && expired_request_timeout(facts, event).is_some()
     })

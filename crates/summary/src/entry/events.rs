@@ -19,7 +19,7 @@ pub(super) fn find(facts: Facts<'_>) -> Vec<Entry> {
         facts,
         entries: Vec::new(),
     };
-    for event in &facts.run.events {
+    for event in facts.run.infrequent_events() {
         finder.read(event);
     }
     for change in facts.index.partition_changes() {

@@ -234,7 +234,7 @@ impl ClusterStatus {
 
     /// The status before the first event.
     pub(super) fn initial(run: &Run) -> ClusterStatus {
-        let before_first_change = run.events.iter().find_map(|event| match &event.kind {
+        let before_first_change = run.infrequent_events().find_map(|event| match &event.kind {
             EventKind::PartitionChanged { before, .. } => Some(&**before),
             _ => None,
         });

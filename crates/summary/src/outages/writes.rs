@@ -199,7 +199,7 @@ fn received_acks(facts: Facts<'_>) -> impl Iterator<Item = (SendId, Millis)> {
         _ => None,
     };
     let counts = counts_for_outages(facts);
-    let acks = facts.run.events.iter().filter_map(ack);
+    let acks = facts.run.infrequent_events().filter_map(ack);
     acks.filter(move |(send, _)| counts(*send))
 }
 

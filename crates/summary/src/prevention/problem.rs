@@ -116,7 +116,8 @@ impl Problem {
             Problem::Reorder(_) => verdict.records.iter().any(|record| record.reordered),
             Problem::Skip(_) => skipped_and_retained(verdict).is_some(),
             Problem::FailedSends => {
-                is_misdelivered(verdict) || !SendFailure::of_sends(&run.events).is_empty()
+                is_misdelivered(verdict)
+                    || !SendFailure::of_sends(run.infrequent_events()).is_empty()
             }
             Problem::Stall { writes: true, .. } => lacks_replicas_for_good(run),
             Problem::Loss(_)

@@ -100,7 +100,7 @@ impl Scenes {
     /// Marks the last truncation of each of `brokers`, if it kept records that the leader lacks.
     fn mark_incomplete_truncations(&mut self, run: &Run, brokers: &BrokerSet) {
         for id in brokers.iter() {
-            let last = run.events.iter().rfind(
+            let last = run.infrequent_events().rfind(
                 |event| matches!(event.kind, EventKind::Truncated { broker, .. } if broker == id),
             );
             if let Some(event) = last.filter(|event| !matches_leader_after(run, event)) {

@@ -28,14 +28,12 @@ pub struct PlaybackSlowdowns {
 impl PlaybackSlowdowns {
     pub fn new(run: &Run, index: &RunIndex) -> PlaybackSlowdowns {
         let turning_points = run
-            .events
-            .iter()
+            .infrequent_events()
             .filter(|event| is_turning_point(index, event));
         PlaybackSlowdowns {
             turning_points: turning_points.map(|event| event.at).collect(),
             waits: run
-                .events
-                .iter()
+                .infrequent_events()
                 .filter_map(expired_timeout_period)
                 .collect(),
         }

@@ -139,7 +139,10 @@ fn is_send(event: &Event) -> bool {
 /// send to the last. Playback stops only for sends and major events in this period. Empty for a run
 /// with few sends.
 fn steady_traffic(run: &Run) -> Range<Millis> {
-    let sends: Vec<_> = run.events.iter().filter(|event| is_send(event)).collect();
+    let sends: Vec<_> = run
+        .infrequent_events()
+        .filter(|event| is_send(event))
+        .collect();
     match sends[..] {
         [_, second, .., last] if has_steady_traffic(run) => second.at..last.at,
         _ => Range::default(),
