@@ -83,7 +83,17 @@ pub fn dropped_at(write: &Write, record: &RecordVerdict) -> Option<Millis> {
                 .end
                 .is_none_or(|end| end.since(hold.start.max(appended)) >= LONG_WAIT)
     });
-    Some(first.map_or(discarded, |hold| hold.start))
+    let dropped = first.map_or(discarded, |hold| hold.start);
+
+    // A record that never was in the leader's log is gone with its send, even if a stale leader
+    // appends it much later.
+    let send_end = write.ack.as_ref().and_then(|ack| ack.end);
+    let was_never_in_log = dropped <= record.appended.first()?.since.at;
+    Some(
+        send_end
+            .filter(|end| was_never_in_log && *end < dropped)
+            .unwrap_or(dropped),
+    )
 }
 
 /// The event in which a record was lost, or `None` if it was not. A missing record counts as lost

@@ -89,18 +89,10 @@ pub(crate) fn abandoned_at(facts: Facts<'_>, write: &Write) -> Millis {
     };
     let sent_until = write.ack.as_ref().map(end_of).or_else(request_left);
 
-    // A record that never was in the leader's log waits only while it is sent, even if a stale
-    // leader appends it much later.
-    let dropped = dropped_at(write, record);
-    if let (Some(dropped), Some(ack), Some(first)) = (dropped, &write.ack, record.appended.first())
-        && dropped <= first.since.at
-    {
-        return end_of(ack);
-    }
-
     // The consumer's replica may never serve a record that the consumer has moved past.
     let skipped = record.visible.filter(|_| record.skipped).map(|it| it.at);
     let hidden = write.hidden.as_ref();
-    let hidden_until = dropped.or(hidden.map(|wait| wait.end.or(skipped).unwrap_or(FOREVER)));
+    let hidden_until =
+        dropped_at(write, record).or(hidden.map(|wait| wait.end.or(skipped).unwrap_or(FOREVER)));
     hidden_until.max(sent_until).unwrap_or_default()
 }

@@ -1284,3 +1284,139 @@ fn a_new_disk_is_still_the_reason_after_an_outage_of_the_controller() {
          after 10.81s cut controller controller",
     );
 }
+
+#[test]
+fn a_failed_send_waits_no_longer_because_a_stale_leader_appends_it_later() {
+    assert_passes(
+        check_live_screen,
+        "then freeze 1
+         then produce 7
+         after 37.856s catch-up 3
+         after 95ms thaw 1
+         after 5.995s produce 2",
+    );
+}
+
+#[test]
+fn a_power_loss_after_the_last_copy_is_gone_loses_nothing() {
+    assert_passes(
+        check_present_causes,
+        "set kafka.version=2.0
+         set replicas=1,2,3,4,5
+         set fetch=manual
+         set settle=2s
+         after 1ms wipe 1
+         after 467ms produce producer=y
+         then await-isr 1,2,4
+         then wipe 2
+         then bounce 5 keep=1
+         after 11.49s start 2
+         then produce acks=all
+         then kill 2",
+    );
+}
+
+#[test]
+fn a_stale_elr_member_that_is_added_again_may_lack_records() {
+    let script = "set replicas=2,3,1 brokers=1,2,3,4 min.insync.replicas=3
+         after 278ms produce producer=y
+         after 1.229s fence 2
+         after 10ms reassign 2,1,4
+         after 7.804s reassign 3,1,2,4";
+    let scenario = parse(script).expect("a valid script");
+    assert_eq!(test_harness::trial(&scenario, 10_000).err(), None);
+}
+
+#[test]
+fn the_first_of_two_power_losses_destroys_the_last_copy() {
+    assert_passes(
+        check_present_causes,
+        "set replicas=2,1
+         set acks=1
+         set retries=2147483647
+         set fetch=manual
+         then produce timeout=300ms id=p1 lose=response
+         after 193ms power-loss 2 keep=0
+         after 1.45s start 2 registration=clean no-wait
+         then power-loss 2 keep=0",
+    );
+}
+
+#[test]
+fn a_deleted_record_is_not_endangered_by_a_stale_leader() {
+    assert_passes(
+        check_findings,
+        "set replicas=2,1
+         at 15.803s produce
+         then isolate 2
+         at 31.302s fetch 2
+         then retention 11
+         after 42.09s kill 1",
+    );
+}
+
+#[test]
+fn a_deleted_record_is_not_endangered_by_an_unclean_election() {
+    assert_passes(
+        check_findings,
+        "set min.insync.replicas=1
+         set unclean.leader.election.enable=true
+         set broker.heartbeat.interval.ms=125
+         set broker.session.timeout.ms=500
+         then reassign 1,2
+         then produce 5
+         then kill 2
+         then start 2
+         after 311ms kill 1
+         then retention 26
+         after 2.53s kill 2",
+    );
+}
+
+#[test]
+fn a_list_has_the_elections_up_to_its_last_effect() {
+    assert_passes(
+        check_findings,
+        "set replicas=4,1,2,3
+         set settle=1ms
+         start leader=4 epoch=2 partition-epoch=5 isr=1,2,3,4
+           broker 4 log=2:3 hw=2
+           broker 1 log=0:1055726958,2:65778515 hw=1121505472
+           broker 2 log=0:176288379 hw=176288379
+           broker 3 log=0:109119749 log-start=9 hw=109119757
+         after 505ms power-loss 4 keep=15004
+         after 1.931s reassign 1,2,4
+         then fence 4
+         after 14ms blackhole 2
+         after 0ms elect 2
+         then start 4
+         after 550ms heal-all",
+    );
+}
+
+#[test]
+fn a_wait_that_begins_as_the_run_ends_has_a_band() {
+    assert_passes(
+        check_tracks,
+        "set acks=0
+         set min.insync.replicas=3
+         after 0ms traffic every 20ms for 20ms
+         then start-controller
+         after 16ms stop 1
+         after 574ms produce 3 seq=0",
+    );
+}
+
+#[test]
+fn a_copy_from_an_earlier_attempt_is_not_gone() {
+    assert_passes(
+        check_findings,
+        "set replicas=1,2
+         set brokers=1,2,3
+         after 14ms produce id=p1
+         after 230ms kill 2
+         after 2.684s produce acks=all retry-of=p1
+         then power-loss 1 keep=0
+         after 13ms start 2",
+    );
+}

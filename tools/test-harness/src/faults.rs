@@ -53,7 +53,8 @@ pub struct Faults {
     pub unclean_election: bool,
     /// Whether the controller fell back to electing the last known leader (KIP-966).
     pub last_known_leader_elected: bool,
-    /// Whether the script forced an ISR change, instead of leaving it to the leader.
+    /// Whether the script made a replica electable or changed the ISR, instead of leaving that to
+    /// the leader.
     pub isr_forced: bool,
     /// Whether the script set `min.insync.replicas` during the run, or a reassignment changed its
     /// effective value.
@@ -142,6 +143,12 @@ impl Faults {
                 reason,
             } => {
                 self.note_replica_change(&scenario.settings, before, after);
+                // Up to 4.4, a removed replica stays in the ELR. It is electable without its log if a
+                // reassignment adds it again (KAFKA-21266).
+                self.isr_forced |= before
+                    .stale_elr()
+                    .iter()
+                    .any(|it| after.candidates().contains(it));
                 // A cancelled reassignment can put a replica into the ISR without a proposal.
                 self.isr_forced |= *reason == ChangeReason::ReassignmentCancelled
                     && !after.isr.minus(&before.isr).is_empty();

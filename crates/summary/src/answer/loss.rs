@@ -225,11 +225,15 @@ impl Evidence<'_> {
 
     /// The event that destroyed the last copy of `record`, by the time of the `proof` of its loss.
     fn fatal_damage(&self, record: &RecordVerdict, proof: EventId) -> Option<EventId> {
-        // A fetch response in transit can still bring the record to a follower.
-        let mut copies = self.holdings.of(record.record);
-        let is_last_copy = copies.all(|it| it.during.start <= proof);
-        let (events, offset) = self.since_append(record, proof).filter(|_| is_last_copy)?;
-        takeover::last_copy_destroyed(self.facts, events, offset)
+        let (events, offset) = self.since_append(record, proof)?;
+        let damage = takeover::last_copy_destroyed(self.facts, events, offset)?;
+
+        // A fetch response in transit can still bring a copy, and an earlier attempt may have left
+        // one at another offset.
+        let survives = self.holdings.of(record.record).any(|copy| {
+            copy.during.start > proof || (copy.offset != offset && copy.during.contains(&damage))
+        });
+        (!survives).then_some(damage)
     }
 
     /// The events from the last append of `record` before `end`, and its offset.
@@ -267,11 +271,14 @@ impl Evidence<'_> {
         let (cause, decided) = match group.origin {
             Origin::Send(cause) => (cause, proved),
             Origin::StaleLeader(broker, election) => (LossCause::StaleLeader(broker), election),
+            Origin::Takeover(next) if let Some(damage) = self.fatal_damage(first, next.event) => {
+                (LossCause::NoCopyLeft, damage)
+            }
             Origin::Takeover(next) => {
                 let (events, offset) = self.since_append(first, next.event).unwrap_or_default();
                 let mut copies = self.holdings.of(first.record);
                 let had_it = copies.any(|it| it.broker == next.leader);
-                next.explain(facts, events, offset, had_it)
+                next.explain(events, offset, had_it)
             }
             Origin::Vacancy(Some(damage)) => (LossCause::NoCopyLeft, damage),
             Origin::Vacancy(None) => (
@@ -361,12 +368,11 @@ impl Evidence<'_> {
                 && replicas.any(|it| {
                     it.broker == next.leader && it.batches().any(|batch| batch.end() > offset)
                 });
-            next.explain(
-                facts,
-                &facts.run.events[..=next.event.0 as usize],
-                offset,
-                had_it,
-            )
+            let events = &facts.run.events[..=next.event.0 as usize];
+            match takeover::last_copy_destroyed(facts, events, offset) {
+                Some(damage) => (LossCause::NoCopyLeft, damage),
+                None => next.explain(events, offset, had_it),
+            }
         });
         let at = facts.event(decided).at;
         Loss {
@@ -392,7 +398,7 @@ fn silent_receivers(facts: Facts<'_>) -> Map<SendId, BrokerId> {
         }
         _ => None,
     };
-    facts.run.events.iter().filter_map(receiver).collect()
+    facts.run.infrequent_events().filter_map(receiver).collect()
 }
 
 /// Whether the controller's latest leader was another broker than `broker` when `event` happened.

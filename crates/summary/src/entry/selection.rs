@@ -143,13 +143,18 @@ impl EntryList {
             _ => false,
         };
 
+        let last = self
+            .entries
+            .iter()
+            .rfind(|it| it.effects.iter().any(is_part));
+        let linked_until = period.start.max(last.map_or(Millis(0), |it| it.at));
         let mut has_begun = false;
         let entries = self.entries.iter().filter_map(|entry| {
             let mut entry = entry.clone();
             entry.effects.retain(is_part);
             let is_named = entry.concerns(named.as_ref()) && !is_foreign(&entry);
             // Later entries speak of the leader, so no election between them may be missing.
-            let is_link = has_begun && entry.election.is_some() && entry.at <= period.start;
+            let is_link = has_begun && entry.election.is_some() && entry.at <= linked_until;
             let is_kept = !entry.effects.is_empty() || is_link || (is_named && is_relevant(&entry));
             has_begun |= is_kept;
             is_kept.then_some(entry)

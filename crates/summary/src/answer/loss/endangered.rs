@@ -18,6 +18,7 @@ pub fn endangered_records_findings(facts: Facts<'_>) -> Vec<Finding> {
     }
     let Some(written) = facts.records(&|it| {
         it.lost.is_none()
+            && it.deleted.is_none()
             && !is_missing(it)
             && (it.acknowledged.is_some() || facts.is_unconfirmed(it))
     }) else {
@@ -72,8 +73,7 @@ fn missing_on_candidates(
 
     for &record in written {
         let holders = holders(record);
-        let is_deleted = facts.record(record).deleted.is_some();
-        if !is_deleted && !holders.is_empty() && !electable.minus(&holders).is_empty() {
+        if !holders.is_empty() && !electable.minus(&holders).is_empty() {
             keepers = keepers.iter().filter(|id| holders.contains(*id)).collect();
             records.push(record);
         }

@@ -6,6 +6,7 @@
 use highwater_core::kafka::cause::{Quantity, Rule};
 use highwater_core::kafka::event::{Event, EventKind, Incident, Stop};
 use highwater_core::kafka::ids::{BrokerId, EventId, Offset};
+use highwater_core::kafka::map::Set;
 
 use super::holdings::Holdings;
 use super::{LossCause, MissingBecause, was_replaced};
@@ -26,9 +27,8 @@ pub struct Takeover {
 impl Takeover {
     /// The run's takeovers, except those of brokers that acted on outdated metadata.
     pub fn all(facts: Facts<'_>) -> Vec<Takeover> {
-        let events = &facts.run.events;
         let mut takeovers: Vec<Takeover> = Vec::new();
-        for event in events {
+        for event in facts.run.infrequent_events() {
             if let EventKind::BecameLeader {
                 broker,
                 epoch_start,
@@ -53,17 +53,7 @@ impl Takeover {
 
     /// Finds why the leader lacks the record at `offset`, and the event that decided its loss.
     /// `events` lead from its append to this takeover. The leader `had_it` if its log ever did.
-    pub fn explain(
-        self,
-        facts: Facts<'_>,
-        events: &[Event],
-        offset: Offset,
-        had_it: bool,
-    ) -> (LossCause, EventId) {
-        if let Some(damage) = last_copy_destroyed(facts, events, offset) {
-            return (LossCause::NoCopyLeft, damage);
-        }
-
+    pub fn explain(self, events: &[Event], offset: Offset, had_it: bool) -> (LossCause, EventId) {
         let leader = self.leader;
         let in_sync = self
             .election
@@ -123,20 +113,35 @@ fn joins_without(event: &Event, follower: BrokerId, offset: Offset) -> bool {
 /// The lost disk or power failure among `events` that left no log with `offset`, if there was one.
 pub fn last_copy_destroyed(facts: Facts<'_>, events: &[Event], offset: Offset) -> Option<EventId> {
     let state = facts.run.at(facts.run.after(events.last()?.id));
-    let mut last = None;
+    let mut damages = Set::new();
     for broker in &state.cluster().brokers {
-        let mut latest_first = events.iter().rev();
-        match latest_first.find_map(|it| Some((damage(it, broker.id, offset)?, it.id))) {
-            _ if broker.leo() > offset => return None,
-            Some((MissingBecause::TruncatedToHw(_), _)) => return None,
-            found => last = last.max(found.map(|(_, event)| event)),
+        let mut was_truncated = false;
+        for event in events {
+            match damage(event, broker.id, offset) {
+                Some(MissingBecause::TruncatedToHw(_)) => was_truncated = true,
+                Some(_) => {
+                    was_truncated = false;
+                    damages.insert(event.id);
+                }
+                None => {}
+            }
+        }
+        if was_truncated || broker.leo() > offset {
+            return None;
         }
     }
 
-    // A copy that outlived the damage went in another way, such as by a reassignment.
-    let state = facts.run.at(facts.run.after(last?));
-    let mut brokers = state.cluster().brokers.iter();
-    last.filter(|_| brokers.all(|broker| broker.leo() <= offset))
+    // A fetch response in transit can bring a copy back, and a copy that outlived every damage went
+    // in another way, such as by a reassignment.
+    let is_copy =
+        |it: &&Event| matches!(it.kind, EventKind::Appended { batch, .. } if batch.end() > offset);
+    let last_copy = events.iter().rfind(is_copy).map(|it| it.id);
+    let leaves_none = |event: &EventId| {
+        let state = facts.run.at(facts.run.after(*event));
+        let mut brokers = state.cluster().brokers.iter();
+        Some(*event) > last_copy && brokers.all(|broker| broker.leo() <= offset)
+    };
+    damages.into_iter().find(leaves_none)
 }
 
 /// Reports a disk wipe, a power loss or a truncation to the HW that left the log of `owner` without

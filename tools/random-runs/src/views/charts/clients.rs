@@ -306,10 +306,14 @@ impl<'a> Client<'a> {
             ));
         }
 
-        let waits = self
-            .fates
-            .iter()
-            .map(|it| (it.sent, self.received(it).unwrap_or(now)));
+        // A wait that outlasts a finished run is a delay, however late it began.
+        let end = if self.drawn.is_live() {
+            now
+        } else {
+            now.plus(NOTICEABLE)
+        };
+        let fates = self.fates.iter();
+        let waits = fates.map(|it| (it.sent, self.received(it).unwrap_or(end)));
         delays.extend(waits.filter(|(from, to)| to.since(*from) >= NOTICEABLE));
         // While nothing can be written, the consumer gets nothing new either.
         if self.service == Service::Reads {
