@@ -3,7 +3,7 @@
 use highwater_core::kafka::ids::Millis;
 use highwater_core::kafka::release::{Release, Version};
 use highwater_i18n::answer::Timeout;
-use highwater_i18n::impact::duration;
+use highwater_i18n::impact::exact_duration;
 use highwater_i18n::{Key, kafka_names, say};
 use highwater_lab::difference::summarize;
 use highwater_lab::session::Command;
@@ -135,11 +135,11 @@ fn TimeoutComparisonRows() -> impl IntoView {
                     class="btn"
                     on:click=move |_| compare(page, overrides.clone())
                 >
-                    {say!(text, Versus, value = duration(Millis(ms)))}
+                    {say!(text, Versus, value = exact_duration(Millis(ms)))}
                 </button>
             }
         });
-        let current = say!(text, CompareValue, value = duration(timeout.value));
+        let current = say!(text, CompareValue, value = exact_duration(timeout.value));
         view! {
             <div class="lab-row" role="group" aria-label=timeout.setting>
                 <span>{timeout.setting}" = "<b>{current}</b></span>

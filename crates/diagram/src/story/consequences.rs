@@ -11,6 +11,7 @@ use highwater_core::scenario::{Action, When};
 use highwater_core::sim::Run;
 use highwater_i18n::arg::broker_list;
 use highwater_i18n::because::Narrator;
+use highwater_i18n::impact::exact_duration;
 use highwater_i18n::{Arg, Text, say, step};
 use highwater_summary::scenes::{LONG_PAUSE, Opening, Scene};
 use highwater_summary::{BrokerExit, ElectionKind, PartitionChange, RunIndex};
@@ -122,7 +123,7 @@ fn consequence_phrases(
     phrases.extend(describe_blocked_shutdown(text, index, events));
     if partition::opens_with_isr_shrink(index, scene) {
         let limit = run.scenario.settings.replica_lag_time_max;
-        let lagged = say!(text, SceneLagged, time = duration(limit));
+        let lagged = say!(text, SceneLagged, time = exact_duration(limit));
         phrases.push(say!(
             text,
             TimeoutChecked,

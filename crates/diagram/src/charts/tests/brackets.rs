@@ -60,10 +60,10 @@ fn a_timeout_that_ends_no_wait_has_no_bracket() {
 
 #[test]
 fn a_short_bracket_has_its_label_beside_it_and_none_lies_on_an_area() {
-    let short = incident("replica.lag.time.max.ms=2250", "at 5.2s pause-fetch 3");
+    let short = incident("replica.lag.time.max.ms=2750", "at 5.2s pause-fetch 3");
     assert!(says(
         &natural(&short, 700),
-        "replica.lag.time.max.ms = 2.25 s"
+        "replica.lag.time.max.ms = 2.75 s"
     ));
 
     let rising = incident("acks=1", STALL);
