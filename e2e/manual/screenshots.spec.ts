@@ -50,7 +50,7 @@ picture("front-page", 890, async (page) => {
   return page;
 });
 
-picture("elr-on", 820, async (page) => {
+picture("elr-on", 1200, async (page) => {
   await open(page);
   await storyLink(page).click();
   await toggle(page, "ELR", "on").check();
