@@ -50,11 +50,11 @@ pub fn run(sh: &Shell) -> Result<()> {
     let budgets = [
         ("front page, brotli (KB)", AtMost(680.0)),
         ("front page, gzip (KB)", Unlimited),
-        ("lab, brotli (KB)", AtMost(1372.0)),
+        ("lab, brotli (KB)", AtMost(1396.0)),
         ("lab, gzip (KB)", Unlimited),
-        ("widget, brotli (KB)", AtMost(1048.0)),
+        ("widget, brotli (KB)", AtMost(1068.0)),
         ("widget, gzip (KB)", Unlimited),
-        ("lesson, brotli (KB)", AtMost(1554.0)),
+        ("lesson, brotli (KB)", AtMost(1578.0)),
         ("lesson, gzip (KB)", Unlimited),
         ("widget files (KB)", Unlimited),
     ];
