@@ -276,20 +276,22 @@ for (const language of ["en", "ko", "zh"]) {
 }
 
 test("a height that the previous preview reports late stays out of the snippet", async ({ page }) => {
+  const HEIGHTS = /height="\d+,\d+"/;
   const dialog = await openBuilder(page, STATE_E);
-  await snippetOf(dialog);
+  const measured = (await snippetOf(dialog)).match(HEIGHTS)?.[0];
+  expect(measured).toBeDefined();
   for (const frame of page.mainFrame().childFrames()) {
     await frame.evaluate(() => setInterval(() => parent.postMessage("highwater:1?height=111", "*"), 20));
   }
 
   const held = Promise.withResolvers<void>();
-  await page.route("**/embed.html*", (route) => held.promise.then(() => route.continue()));
-  const request = page.waitForRequest("**/embed.html*");
-  await dialog.getByLabel("Caption").fill("A stale replica wins.");
+  await page.route(/embed\.html/, (route) => held.promise.then(() => route.continue()));
+  const request = page.waitForRequest(/embed\.html/);
+  await dialog.getByLabel("Title", { exact: true }).fill("A stale replica wins");
   await request;
   await page.waitForTimeout(200);
   await expect(button(dialog, "Copy embed")).toBeDisabled();
 
   held.resolve();
-  expect(await snippetOf(dialog)).toMatch(/height="[2-9]\d0,[2-9]\d0"/);
+  expect((await snippetOf(dialog)).match(HEIGHTS)?.[0]).toBe(measured);
 });
