@@ -224,6 +224,7 @@ test("a reload and Back keep the page and its toggles, while its address opens t
   for (const [link, address] of [[lessonLink(page), /lessons/], [storyLink(page), /scenario=four-toggles&/]] as const) {
     await link.click();
     await expect(page).toHaveURL(address);
+    await ready(page);
     await page.goBack();
     await expectSolvedPuzzle();
   }

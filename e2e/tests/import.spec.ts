@@ -328,6 +328,7 @@ test("a verdict is gone as soon as its input changes", async ({ page }) => {
     await expect(findings.getByRole("table")).toHaveCount(0);
     await button(page, "Clear").click();
     await page.reload();
+    await ready(page);
   }
 });
 

@@ -38,6 +38,8 @@ test.describe("with reduced motion", () => {
       await expect(link).toHaveAttribute("href", "first-ten-minutes/?step=4");
     }
     await started.last().getByRole("link").click();
+    await expect(page).toHaveURL(/\?step=4$/);
+    await ready(page);
     await expect(page.getByRole("link", { name: /^Step 4 of 13/ })).toHaveAttribute("aria-current", "step");
   });
 

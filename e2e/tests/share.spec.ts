@@ -4,7 +4,7 @@ import type { Locator, Page } from "@playwright/test";
 import { expectAccessible } from "../helpers/axe";
 import { expect, fits, post, test, verdict, widget } from "../helpers/blog";
 import { figureIds, showFigure } from "../helpers/gallery";
-import { fits as fitsWindow, open } from "../helpers/page";
+import { fits as fitsWindow, open, ready } from "../helpers/page";
 import { button, openBuilder, snippetOf } from "../helpers/share";
 import { shiftOfLateLoad } from "../helpers/shift";
 
@@ -118,7 +118,8 @@ test("a ready figure is five clicks from the front page, and its results open th
   await page.getByRole("link", { name: /^Break a running cluster/ }).click();
   await button(page, "Share").click();
   await page.getByRole("link", { name: "Ready figures" }).click();
-  // Until the style sheet arrives, the hidden figure has a link of almost the same name.
+  await expect(page).toHaveURL(/gallery/);
+  await ready(page);
   await page.getByRole("link", { name: "min.insync.replicas 2 or 1, with three replicas and acks=all", exact: true }).click();
   const figure = page.getByRole("region", { name: "min.insync.replicas 2 or 1" });
   await button(figure, "Copy embed").click();
