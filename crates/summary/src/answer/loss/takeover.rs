@@ -113,8 +113,13 @@ fn joins_without(event: &Event, follower: BrokerId, offset: Offset) -> bool {
 /// The lost disk or power failure among `events` that left no log with `offset`, if there was one.
 pub fn last_copy_destroyed(facts: Facts<'_>, events: &[Event], offset: Offset) -> Option<EventId> {
     let state = facts.run.at(facts.run.after(events.last()?.id));
+    let brokers = &state.cluster().brokers;
+    if brokers.iter().any(|broker| broker.leo() > offset) {
+        return None;
+    }
+
     let mut damages = Set::new();
-    for broker in &state.cluster().brokers {
+    for broker in brokers {
         let mut was_truncated = false;
         for event in events {
             match damage(event, broker.id, offset) {
@@ -126,7 +131,7 @@ pub fn last_copy_destroyed(facts: Facts<'_>, events: &[Event], offset: Offset) -
                 None => {}
             }
         }
-        if was_truncated || broker.leo() > offset {
+        if was_truncated {
             return None;
         }
     }
@@ -139,9 +144,10 @@ pub fn last_copy_destroyed(facts: Facts<'_>, events: &[Event], offset: Offset) -
     let leaves_none = |event: &EventId| {
         let state = facts.run.at(facts.run.after(*event));
         let mut brokers = state.cluster().brokers.iter();
-        Some(*event) > last_copy && brokers.all(|broker| broker.leo() <= offset)
+        brokers.all(|broker| broker.leo() <= offset)
     };
-    damages.into_iter().find(leaves_none)
+    let mut later = damages.into_iter().filter(|it| Some(*it) > last_copy);
+    later.find(leaves_none)
 }
 
 /// Reports a disk wipe, a power loss or a truncation to the HW that left the log of `owner` without
