@@ -18,7 +18,7 @@ use highwater_core::kafka::ids::Millis;
 use highwater_core::kafka::message::Node;
 use highwater_core::sim::impact::Blocker;
 
-pub(crate) use clients::consumer_exception;
+pub(crate) use clients::{consumer_exception, epoch_ahead_periods};
 pub use eligibility::{Candidacy, Exclusion, ExclusionReason};
 pub(crate) use leader::electable;
 pub use phase::Phase;
@@ -169,9 +169,6 @@ pub(crate) fn hidden_record_reason(
         } => transaction::held_lso_reason(facts, transaction, offset, at),
         Blocker::FollowerHw(broker) => followers::stale_read_replica_reason(facts, broker, at),
         Blocker::FetchWait(_) => WaitReason::ConsumerFetchWait,
-        Blocker::Network if clients::is_consumer_epoch_ahead(facts, at) => {
-            WaitReason::ConsumerEpochAhead
-        }
         Blocker::Network => WaitReason::NextFetch,
         _ => return send_reason(facts, interval, at),
     })

@@ -11,7 +11,9 @@ use highwater_core::kafka::message::Node;
 use highwater_core::kafka::settings::Acks;
 use highwater_core::sim::impact::{Blocker, Wait, Write};
 
-use crate::cause::{WaitReason, hidden_record_reason, read_outage_reason, refine, send_reason};
+use crate::cause::{
+    WaitReason, epoch_ahead_periods, hidden_record_reason, read_outage_reason, refine, send_reason,
+};
 use crate::delay::read_waits;
 use crate::facts::{Facts, SHORTEST_STALL};
 use crate::interval::{
@@ -204,6 +206,7 @@ fn read_periods(
     let cut_off = consumer_cut_off_periods(facts);
     let waits = oldest.intervals.iter();
     let blocked: Vec<_> = waits.flat_map(|it| within(&cut_off, it.period())).collect();
+    let blocked = merge_preferring_first(blocked, &epoch_ahead_periods(facts, &oldest.intervals));
     let outages = merge_preferring_first(outages, &blocked);
 
     let (unwritten, hidden) = subtract_intervals(&oldest.intervals, &outages)

@@ -35,6 +35,20 @@ fn a_consumer_whose_epoch_is_ahead_is_promised_no_timer() {
 }
 
 #[test]
+fn an_epoch_that_is_ahead_is_the_reason_whatever_follows() {
+    assert_passes(
+        check_present_causes,
+        "set replicas=3,4,1,2
+         then blackhole 4
+         then restart-consumer 0 epoch=2
+         after 0ms traffic every 250ms for 250ms
+         then epoch-end 0 from=3
+         then thaw 2
+         after 1ms bounce 3",
+    );
+}
+
+#[test]
 fn the_shutdown_of_a_replica_that_an_election_lacks_is_named() {
     assert_passes(
         check_findings,
@@ -1418,5 +1432,31 @@ fn a_copy_from_an_earlier_attempt_is_not_gone() {
          after 2.684s produce acks=all retry-of=p1
          then power-loss 1 keep=0
          after 13ms start 2",
+    );
+}
+
+#[test]
+fn a_transaction_that_times_out_ends_no_wait_for_a_leader() {
+    assert_passes(
+        check_settings_named_as_cause,
+        "set eligible.leader.replicas=off
+         set retries=1
+         set broker.session.timeout.ms=500
+         after 1.255s power-loss 2 keep=0
+         after 2.891s begin-transaction
+         after 0ms produce 2 transactional",
+    );
+}
+
+#[test]
+fn a_repair_does_not_race_with_a_waiting_shutdown() {
+    assert_passes(
+        check_named_repairs,
+        "set client=java
+         after 1s freeze 3
+         after 12s kill 2
+         after 0ms kill-controller
+         after 12s stop 1
+         after 1s produce",
     );
 }

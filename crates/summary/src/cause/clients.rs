@@ -8,8 +8,9 @@ use highwater_core::kafka::message::Node;
 use highwater_core::scenario::Action;
 use highwater_core::sim::impact::Delivery;
 
-use super::{WaitReason, followers};
+use super::{WaitReason, followers, refine};
 use crate::facts::{Facts, LONG_WAIT};
+use crate::interval::Interval;
 use crate::timeout::Timeout;
 use crate::waits::WaitPeriod;
 
@@ -36,13 +37,28 @@ pub fn missing_response_reason(facts: Facts<'_>, broker: BrokerId, at: Millis) -
     }
 }
 
+/// The parts of `waits` in which the consumer's epoch is ahead.
+pub fn epoch_ahead_periods(facts: Facts<'_>, waits: &[Interval]) -> Vec<WaitPeriod> {
+    if !restarts_consumer(facts) {
+        return Vec::new();
+    }
+    refine(facts, waits.to_vec(), |facts, _, at| {
+        is_consumer_epoch_ahead(facts, at).then_some(WaitReason::ConsumerEpochAhead)
+    })
+}
+
 /// Whether the consumer ignores the metadata as older than the epoch of its position, and so sends
-/// nothing. Only a script's `restart-consumer` step can give it such an epoch.
-pub fn is_consumer_epoch_ahead(facts: Facts<'_>, at: Millis) -> bool {
-    let mut steps = facts.run.scenario.steps.iter();
-    steps.any(|step| matches!(step.action, Action::RestartConsumer { .. }))
+/// nothing.
+fn is_consumer_epoch_ahead(facts: Facts<'_>, at: Millis) -> bool {
+    restarts_consumer(facts)
         && facts.state_at(at).cluster().consumer.position_epoch
             > Some(facts.partition_at(at).leader_epoch)
+}
+
+/// Only this step can put the consumer's epoch ahead, so other runs need no replay to find out.
+fn restarts_consumer(facts: Facts<'_>) -> bool {
+    let mut steps = facts.run.scenario.steps.iter();
+    steps.any(|step| matches!(step.action, Action::RestartConsumer { .. }))
 }
 
 /// The replica that the script names for the consumer, or else the last that a leader sent it to.

@@ -23,7 +23,8 @@ pub fn that_ended(facts: Facts<'_>, period: &WaitPeriod) -> Option<Timeout> {
             || period.by.lacks_leader()
             || brokers.iter().any(|id| awaited.contains(id))
     };
-    let mut expiries = clients::final_events(facts, period).filter_map(|it| expiry(facts, it));
+    let events = clients::final_events(facts, period);
+    let mut expiries = events.filter_map(|it| expiry(facts, it, &period.by));
     if let Some((_, timeout)) = expiries.find(|(brokers, _)| frees_client(brokers)) {
         return Some(timeout);
     }
@@ -40,7 +41,8 @@ pub fn that_ended(facts: Facts<'_>, period: &WaitPeriod) -> Option<Timeout> {
 }
 
 /// The timeout of the cluster that runs out in `event`, with the brokers that it is about, if any.
-fn expiry(facts: Facts<'_>, event: &Event) -> Option<(BrokerSet, Timeout)> {
+/// A transaction's timeout can end only a `wait` for a transaction.
+fn expiry(facts: Facts<'_>, event: &Event, wait: &WaitReason) -> Option<(BrokerSet, Timeout)> {
     let settings = facts.settings();
     if let Some(broker) = expired_session(facts, event) {
         return Some((
@@ -60,7 +62,10 @@ fn expiry(facts: Facts<'_>, event: &Event) -> Option<(BrokerSet, Timeout)> {
             return has_lagged.then(|| (removed, Timeout::replica_lag_time(settings)));
         }
         EventKind::ControllerStarted { elected: true } => Timeout::QUORUM_FETCH_TIMEOUT,
-        EventKind::TransactionChanged { .. } if event.cause.rule == Rule::TransactionTimeout => {
+        EventKind::TransactionChanged { .. }
+            if event.cause.rule == Rule::TransactionTimeout
+                && matches!(wait, WaitReason::Transaction { .. }) =>
+        {
             Timeout::transaction_timeout(settings)
         }
         _ => return None,

@@ -28,6 +28,11 @@ pub enum RepairStep {
 /// election.
 pub(super) fn candidates(run: &Run, index: &RunIndex) -> Vec<Vec<RepairStep>> {
     let status = index.last();
+    // The controller's return completes a waiting shutdown, and a race decides who can then lead.
+    if status.controller_down && !status.stopping.is_empty() {
+        return Vec::new();
+    }
+
     let latency = run.scenario.settings.link_latency;
     let steps_of = |broker: BrokerId| {
         let lasting = index.faults.iter().filter(|it| it.end.is_none());

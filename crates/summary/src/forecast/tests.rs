@@ -53,6 +53,12 @@ fn a_repair_has_only_the_steps_that_are_needed() {
             "at 2s kill 1,2",
             "start 1 | start 2",
         ),
+        // Whether a repair works depends on the pauses between its steps.
+        (
+            "",
+            "at 1s freeze 3 / at 13s kill 2 / at 13s kill-controller / at 25s stop 1",
+            "",
+        ),
         // No fault is to blame.
         ("version=3.6 min.isr=4", "at 2s stop 2", ""),
     ] {
